@@ -272,6 +272,8 @@ function endsOf(view: View, fit: Fit | undefined): number[] {
 
 /** An end aims at this share of the distance that it may have, so that it need not follow every move of the curve. */
 const AIM = 0.8;
+/** By this factor, a tested value may be farther away than a new one. */
+const LEEWAY = { pass: 1.25, fail: 1.5 };
 /** The noise of a few runs is itself uncertain. Ends come closer than the precision only if it is smaller by this factor. */
 const BLUR_FACTOR = 4;
 /** A value with this many runs is given up only if even the most runs would not decide it. */
@@ -304,18 +306,21 @@ function endOf(side: Side, view: View, fit: Fit): number | undefined {
   const reach = Math.max(width / 2, Math.min(BLUR_FACTOR * blur, precision), needed / AIM);
   const sense = Math.sign(valueAt(fit.at + direction) - valueAt(fit.at));
   const neighbour = sense * (Math.floor(sense * (open?.value ?? valueAt(fit.at))) + 1);
+  // An end that costs many runs is not moved by a little, least of all the one that only bounds the interval.
+  const leeway = reach > width / 2 ? LEEWAY[side] : 1;
   const farthest =
+    EPSILON +
     Math.max(
-      // The failing end only bounds the interval, so it is not moved up to a distant open value.
-      start + (side === 'fail' ? Math.max(reach, start) : reach),
+      start + Math.max(leeway * reach, side === 'fail' ? start : 0),
       width + (all.findLast(({ distance }) => distance < 0)?.distance ?? 0),
       range.whole ? distanceOf(neighbour) : 0,
-    ) + EPSILON;
+    );
   if (decided && decided.distance <= farthest) return decided.value;
   const step = Math.max(AIM * reach, Math.min(start, ((decided?.distance ?? Infinity) - start) / 2));
   const usable = nearer.filter(
     ({ distance, runs }) =>
-      distance > Math.max(start, AIM * (runs < RUNS_INVESTED ? Math.min(blur, AIM * reach) : needed)) &&
+      distance >
+        Math.max(start, AIM * (runs < RUNS_INVESTED ? Math.min(BLUR_FACTOR * blur, reach) * AIM : needed)) &&
       distance <= Math.max(farthest, start + step / AIM),
   );
   if (usable.length > 0) return greatest(usable.reverse(), ({ runs }) => runs)!.value;

@@ -63,7 +63,9 @@ export function seedsWanted(
   { done, floor, most }: SeedCounts,
   needsAll: boolean,
 ): number {
-  const verdicts = Array.from(findings, ([bound, found]) => settledVerdict(bound, found, standard, done));
+  const verdicts = Array.from(findings, ([bound, found]) =>
+    settledVerdict(bound, found, standard, done, floor <= SEEDS.min),
+  );
   const isOpen = verdicts.includes(undefined);
   const doubled = done < SEEDS.min ? done + 1 : 2 * done;
   const within = (seeds: number) => Math.max(done, Math.min(most, seeds));
@@ -72,17 +74,24 @@ export function seedsWanted(
   return within(mayPass && done < floor ? floor : isOpen ? doubled : done);
 }
 
-/** The verdict on which an experiment may stop after this many runs, or `undefined` if it must go on. */
+/**
+ * The verdict on which an experiment may stop after this many runs, or `undefined` if it must go on.
+ *
+ * @param isBrief whether three seeds are the floor; a clear value then needs only the usual interval
+ */
 function settledVerdict(
   expectation: Expectation,
   found: Finding,
   standard: Standard,
   runs: number,
+  isBrief: boolean,
 ): Verdict | undefined {
   if (found.test === undefined) return found.verdict;
-  const verdict = verdictOf(found, earlyStandardOf(standard));
-  if (verdict === 'inconclusive' || verdict !== verdictOf(found, standard)) return undefined;
-  if (runs >= SEEDS.min) return verdict;
+  const verdict = verdictOf(found, standard);
+  if (verdict === 'inconclusive') return undefined;
+  const isStrong = verdict === verdictOf(found, earlyStandardOf(standard));
+  if (isStrong && runs >= SEEDS.min) return verdict;
+  if (!isStrong && !(isBrief && runs >= SEEDS.min)) return undefined;
   const { unit, bound } = boundedBy(withoutWindow(expectation))!;
   const sizes = [found.value!, bound].map((each) => (unit === 'ratio' && bound > 0.5 ? 1 - each : each));
   return Math.max(...sizes) >= CLEAR_FACTOR * Math.min(...sizes) ? verdict : undefined;

@@ -16,11 +16,12 @@ import { type Aggregate, createAggregate, periodOf } from '../../explain/aggrega
 import { resourcesOf } from '../../explain/utilisation.js';
 import { theoryOf } from '../../predict/theory.js';
 import { changeOf } from '../../run/constant-load.js';
-import type { Point, RunOutcome } from '../../run/job.js';
+import type { Point } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';
+import type { RunSummary } from '../../run/summary.js';
 import { isComplete } from '../../verdict/trials.js';
-import { runVariants } from '../../verdict/variants.js';
+import { collectFinished, runVariants } from '../../verdict/variants.js';
 import type { Axis } from './axis.js';
 import { hasMetric } from './evaluate.js';
 import type { TestedValue } from './outcome.js';
@@ -68,7 +69,7 @@ export function valuesAround({ range }: Axis, { chosen }: Sized): number[] {
 /** A value of the search takes the place of one that differs by less than this share. */
 const SAME_POINT = 0.06;
 
-/** Further values have the times of the answer, so that maxima can be compared. Invalid values are skipped. */
+/** Further values all have the same times, so that maxima can be compared. Invalid values are skipped. */
 export const curveAt =
   (
     { source, fixed, axis }: Sizing,
@@ -76,7 +77,11 @@ export const curveAt =
     values: readonly number[],
   ): CurveMeasurement =>
   async (runner) => {
-    const reference = chosen ?? tried[0]!;
+    // A constant system has long runs only near saturation.
+    const lighter = measured.filter(
+      ({ probe, evaluation }) => probe.excess < 0 && !changeOf(evaluation.trial.scenario),
+    );
+    const reference = greatest(lighter, ({ requestedDuration }) => -requestedDuration) ?? chosen ?? tried[0]!;
     const known = new Map(
       measured.flatMap(({ number, evaluation: { trial } }) =>
         trial.evaluator.runs.length >= SEEDS.min && isComplete(trial)
@@ -102,25 +107,15 @@ export const curveAt =
           value,
         };
       });
-    const collect = ({ scenario, models }: Point) => {
-      const aggregate = createAggregate(scenario, runner.version, theoryOf(scenario, models, []));
-      // Short runs withhold the latencies near saturation, where the curve needs them most.
-      const rough = createAggregate(scenario, runner.version, undefined, ANY_LENGTH);
-      const add = (outcome: RunOutcome) => {
-        if (outcome.kind === 'finished' && outcome.summary.stopped === undefined)
-          for (const each of [aggregate, rough]) each.add(outcome.summary);
-      };
-      return { aggregate, rough, add };
-    };
+    const collect = () => collectFinished(({ summary }) => summary);
     const seeds = seedsOf(result.seeds[0]!, SEEDS.min);
     const plan = { variants, seeds, collect, isPart: true, label: `${source.file}: measuring the curve` };
     const curve: CurvePoint[] = [];
-    for await (const { variant, collector, isComplete } of runVariants(plan, runner))
-      if (isComplete && collector.aggregate.evaluator.runs.length > 0)
-        curve.push({
-          ...axis.describe(variant.value),
-          ...metricsOf(variant.scenario, collector.aggregate, collector.rough),
-        });
+    for await (const { variant, collector, isComplete } of runVariants(plan, runner)) {
+      const runs = isComplete ? collector.values.filter(({ stopped }) => stopped === undefined) : [];
+      if (runs.length > 0)
+        curve.push({ ...axis.describe(variant.value), ...metricsOf(variant, runs, runner.version) });
+    }
     return curve;
   };
 
@@ -143,12 +138,19 @@ function withTimesOf({ evaluation: { trial, events } }: TestedValue, scenario: S
 }
 
 function metricsOf(
-  scenario: Scenario,
-  aggregate: Aggregate,
-  rough: Aggregate,
+  { scenario, models }: Point,
+  runs: readonly RunSummary[],
+  version: string,
 ): Omit<CurvePoint, 'text' | 'number'> {
+  const filled = (empty: Aggregate) => {
+    for (const run of runs) empty.add(run);
+    return empty;
+  };
+  const aggregate = filled(createAggregate(scenario, version, theoryOf(scenario, models, [])));
+  // Short runs withhold the latencies near saturation, where the curve needs them most.
+  const rough = () => filled(createAggregate(scenario, version, undefined, ANY_LENGTH));
   const { expectations, rows, seeds } = (
-    aggregate.evaluator.steadiness.steadiness.kind === 'too short' ? rough : aggregate
+    aggregate.evaluator.steadiness.steadiness.kind === 'too short' ? rough() : aggregate
   ).result();
   const isOfClients = ({ of, operation, metric, quantile }: Row) =>
     operation === 'all' &&

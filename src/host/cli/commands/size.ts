@@ -95,9 +95,8 @@ async function present(
   output.show(current());
   result = { ...result, ...(await bottleneckOf(sizing, sized, runner)) };
   const hasCurve = options.report && sized.chosen !== undefined && !interrupted;
-  const curveOf = inAdvance(runner, () =>
-    curveAt(sizing, sized, hasCurve ? valuesAround(axis, sized) : [])(runner),
-  );
+  const values = hasCurve ? valuesAround(axis, sized) : [];
+  const curveOf = inAdvance(runner, () => curveAt(sizing, sized, values)(runner));
   if (options.sensitivity || hasCurve) await output.write(current());
   if (options.sensitivity) {
     const { sensitivityOfSize } = await import('../../../experiment/search/sensitivity/size.js');
