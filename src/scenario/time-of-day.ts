@@ -1,4 +1,6 @@
 /** The clock that all client groups with daily traffic share: the length of a day, and the time at which a run starts. */
+
+import { cached } from '../kernel/cached.js';
 import { greatest, sumOf } from '../kernel/collect.js';
 import { type Duration, type Instant, SECOND } from '../kernel/time.js';
 import { DAY, type Daily, dailyRate, nextPeak, timeNotation } from '../language/arrivals/daily.js';
@@ -77,10 +79,13 @@ export function rateRange(all: readonly Daily[], from: Instant, to: number): rea
  * Whether the rate changes noticeably in the measured period. For example, it does not during a few minutes around the
  * peak of a 24-hour day.
  */
-export function varies(arrivals: Daily, { warmUp, duration }: Omit<Timed, 'clients'>): boolean {
-  const [low, high] = rateRange([arrivals], warmUp, duration);
+export const varies = (arrivals: Daily, { warmUp, duration }: Omit<Timed, 'clients'>): boolean =>
+  variesBetween(arrivals, warmUp, duration);
+
+const variesBetween = cached((arrivals: Daily, from: Instant, to: Instant): boolean => {
+  const [low, high] = rateRange([arrivals], from, to);
   return low < (1 - VARIATION_MAX) * high;
-}
+});
 
 /**
  * If daily traffic is nearly constant in the measured period, replaces it with Poisson arrivals at its average rate.

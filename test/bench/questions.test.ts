@@ -33,7 +33,7 @@ const at = (group: string, resource: string) => ({ bottleneck: [{ group, resourc
 const between = (held: number, failing: number) => ({
   load: { held },
   answer: { number: held / 60 },
-  steps: [{ ...FAIL, number: failing / 60 }],
+  variants: [{ ...FAIL, number: failing / 60 }],
 });
 const reports = (limit: object, ...wrong: readonly object[]) => [
   { run: PASS, limit, missing: [] },
@@ -85,7 +85,7 @@ const CASES: Readonly<Record<string, readonly object[]>> = {
     between(140, 144),
     between(149, 155),
     between(120, 150),
-    { steps: [] },
+    { variants: [] },
     { answer: null },
     at('app', 'cores'),
     { bottleneck: undefined },

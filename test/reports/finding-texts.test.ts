@@ -49,12 +49,19 @@ describe('the finding of limit', () => {
 
   test.each([
     [84, 'sustains 80/s'],
-    [95, /sustains at least 80\/s .* The limit is below 95\/s$/],
+    [95, /sustains at least 80\/s .* The limit lies between 80\/s and 95\/s$/],
   ])('is a range only if undecided loads reach far towards a failure at %d/s', (fails, text) => {
     const step = (number: number, verdict: SizingStep['verdict']) => ({ ...size.answer!, number, verdict });
     const steps = [step(80, 'pass'), step(82, 'inconclusive'), step(fails, 'fail')];
     expect(
-      limitFinding({ ...limit, goal: 'largest', variants: steps, answer: steps[0]!, nextCheaper: steps[1]! }),
+      limitFinding({
+        ...limit,
+        goal: 'largest',
+        crossing: { low: 80, high: fails, estimate: null },
+        variants: steps,
+        answer: steps[0]!,
+        nextCheaper: steps[1]!,
+      }),
     ).toMatch(text);
   });
 
@@ -69,7 +76,7 @@ describe('the finding of limit', () => {
   ])('is followed by %s, and only then by the SLO', (_, fails, found, text) => {
     const step = (number: number, verdict: SizingStep['verdict']) => ({ ...size.answer!, number, verdict });
     const steps = [step(80, 'pass'), step(82, 'inconclusive'), step(fails, 'fail')];
-    const search = { steps, answer: steps[0]!, nextCheaper: steps[1]!, requirements: ['a', 'b'] };
+    const search = { variants: steps, answer: steps[0]!, nextCheaper: steps[1]!, requirements: ['a', 'b'] };
     expect(limitOverview({ ...limit, goal: 'largest', ...search, ...found }).findings[0]!.text).toMatch(text);
   });
 

@@ -12,16 +12,7 @@ import { greatest } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import { log, log1p } from '../../kernel/math.js';
 import { bestOf, betweenOpposites, distantFrom, towardsOptimum } from './crossing/explore.js';
-import {
-  directionOf,
-  EPSILON,
-  type Fit,
-  fitOf,
-  NO_NOISE,
-  type Placed,
-  type Probe,
-  type Side,
-} from './crossing/fit.js';
+import { directionOf, EPSILON, type Fit, fitOf, type Placed, type Probe, type Side } from './crossing/fit.js';
 import { type Goal, type Range, type Scale, scaleOf, valueBetween } from './crossing/range.js';
 
 export interface Problem {
@@ -127,42 +118,6 @@ export function crossingSoFar(problem: Problem): Crossing {
   };
 }
 
-/**
- * The same search, for a test whose first result is final. Returns `undefined` if `test` does.
- *
- * @param test returns whether a value passes or, better, its excess; see {@link Probe}
- * @param known at least one value, with its result
- */
-export async function findBoundary(
-  range: Omit<Range, 'open' | 'near'>,
-  goal: Goal,
-  known: readonly (readonly [value: number, result: boolean | number])[],
-  test: (value: number) => Promise<boolean | number | undefined>,
-): Promise<Crossing | undefined> {
-  const probeOf = (value: number, result: boolean | number): Probe => {
-    const excess = typeof result === 'number' ? result : result ? -Infinity : Infinity;
-    return { value, excess, side: excess < 0 ? 'pass' : 'fail', isFinal: true, runs: 1, noise: NO_NOISE };
-  };
-  const probes = known.map((each) => probeOf(...each));
-  const near = { value: probes[0]!.value, stride: 2 };
-  const search = findCrossing({
-    range: { ...range, open: false, near },
-    goal,
-    goalByDefault: goal,
-    probes: () => probes,
-  });
-  for (let step = search.next(); ; step = search.next()) {
-    if (step.done === true) return step.value;
-    const result = await test(step.value[0]!);
-    if (result === undefined) return undefined;
-    probes.push(probeOf(step.value[0]!, result));
-  }
-}
-
-/** The range of the indexes of a list, or of equal steps. */
-export const ordinalRange = (from: number, to: number) =>
-  ({ from, to, whole: true, precision: 0, isOrdinal: true }) as const;
-
 /** Without noise, whole numbers are found this much more precisely, so that counts up to 100 are exact by default. */
 const WHOLE_GAIN = 3;
 
@@ -257,7 +212,8 @@ function withinGap(view: View, fit: Fit, round: number): number | undefined {
       : guess + Math.sign(middle - guess) * precision;
   const value = roundAt(aim, aim === middle ? gap / 16 : precision / 2);
   if (!range.whole) return value;
-  const [least, most] = [Math.min(low.value, high.value) + 1, Math.max(low.value, high.value) - 1];
+  const least = Math.min(low.value, high.value) + 1;
+  const most = Math.max(low.value, high.value) - 1;
   return Math.min(most, Math.max(least, value));
 }
 

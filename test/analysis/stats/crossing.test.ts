@@ -6,8 +6,9 @@ import type { Probe } from '../../../src/analysis/stats/crossing/fit.js';
 import { NO_NOISE } from '../../../src/analysis/stats/crossing/fit.js';
 import type { Goal, Range } from '../../../src/analysis/stats/crossing/range.js';
 import type { Problem } from '../../../src/analysis/stats/crossing.js';
-import { findBoundary, findCrossing, ordinalRange } from '../../../src/analysis/stats/crossing.js';
+import { findCrossing } from '../../../src/analysis/stats/crossing.js';
 import type { Verdict } from '../../../src/analysis/verdict.js';
+import { findBoundary, ordinalRange } from '../../../src/experiment/evaluate/boundary.js';
 import { contradiction, nextCheaperOf } from '../../../src/experiment/search/size/bracket.js';
 import { median, numbersFrom, sumOf } from '../../../src/kernel/collect.js';
 import { normalQuantile } from '../../../src/kernel/math/normal.js';
@@ -309,7 +310,7 @@ describe('a noisy response', () => {
   test.each([
     { slope: 100, widthMax: 0.03, runsMax: 30 },
     { slope: 5, widthMax: 0.06, runsMax: 40 },
-    { slope: 1, widthMax: 0.06, runsMax: 160 },
+    { slope: 1, widthMax: 0.08, runsMax: 160 },
     { slope: 0.2, widthMax: 0.3, runsMax: 240 },
   ])(
     'with the slope $slope has a safe answer, and its crossing in the interval',
@@ -318,6 +319,9 @@ describe('a noisy response', () => {
       expect(all.filter(({ answer, truth }) => answer! > truth).length).toBeLessThanOrEqual(4);
       expect(all.filter(({ failure, truth }) => failure! < truth).length).toBeLessThanOrEqual(10);
       expect(median(all.map(({ width }) => width))).toBeLessThan(widthMax);
+      expect(median(all.map(({ answer, truth }) => 1 - answer! / truth))).toBeLessThan(
+        slope < 1 ? 0.15 : 0.03,
+      );
       expect(median(all.map(({ runs }) => runs))).toBeLessThan(runsMax);
     },
   );

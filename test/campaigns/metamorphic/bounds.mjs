@@ -16,7 +16,7 @@ export const FAR = 1e9;
 
 /**
  * The share of its bound that a value uses: above 1, it misses the bound. For a lower bound on a share, such as an
- * availability, this is the share of the allowed failures, as for `--tolerance`.
+ * availability, this is the share of the allowed failures.
  */
 export function usedBy(value, { comparison, unit, bound }) {
   const lower = unit === 'ratio' ? [1 - value, 1 - bound] : [bound, value];

@@ -115,7 +115,7 @@ test('a sizing gives the size, its confidence, and why a smaller one fails', asy
   const report = await renderSizing(sizing());
   const text = reportText(report);
   expect(text).toContain(
-    '**ANSWER** The smallest value that meets p99(users) < 90ms is desk servers = 4 (95 % confidence, 5 % tolerance on the metric)',
+    '**ANSWER** The smallest value that meets p99(users) < 90ms is desk servers = 4 (95 % confidence)',
   );
   expect(text).toContain('3, the next cheaper value, fails: 99.3 ms (95.3 to 103 ms)');
   expect(text).toMatch(

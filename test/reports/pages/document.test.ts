@@ -1,9 +1,10 @@
 /** What a design document says to readers who do not run the commands. */
+
 import { expect, test } from 'vitest';
 import { withCheckTable } from '../../../reports/pages/check-table.js';
 import { comparisonOverview } from '../../../reports/pages/comparison-page.js';
 import { writeDocument } from '../../../reports/pages/document.js';
-import { signOf } from '../../../reports/pages/overview.js';
+import { hinted, signOf } from '../../../reports/pages/overview.js';
 import { blocksOf, type ChartBlock } from '../../../reports/pages/page.js';
 import { runOverview } from '../../../reports/pages/run-overview.js';
 import { limitOverview, sizingOverview } from '../../../reports/pages/search-pages.js';
@@ -20,7 +21,8 @@ const pageOf = (overview: StudyOverview) => studyPage(sizing(), overview, { char
 test('a document keeps the fact of a warning, and omits its advice on options', () => {
   const search = { ...sizing(), kind: 'limit', load: null, resources: [] } as const;
   const page = pageOf({
-    ...limitOverview({ ...search, hasTimedFaults: true }),
+    ...limitOverview(search),
+    warnings: [hinted('The file has faults', 'Use --set faults=[] to omit them')],
     steps: [{ label: 'Next', text: 'Add a node.', options: '--set nodes.api.count=4' }],
   });
   const [warning] = blocksOf(page.blocks, 'remark');

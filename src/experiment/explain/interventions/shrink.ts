@@ -3,7 +3,7 @@
  * are reduced to their smallest round size.
  */
 
-import { findBoundary, ordinalRange } from '../../../analysis/stats/crossing.js';
+import { findBoundary, ordinalRange } from '../../evaluate/boundary.js';
 import { compareCosts, type Score } from './score.js';
 import { type Attempt, canJoin, extended, pressureIn, relieves, type Search } from './search.js';
 

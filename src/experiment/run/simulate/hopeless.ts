@@ -33,7 +33,9 @@ export function stopIfHopeless(
     if (bound.kind !== 'bound' || !limitsMisses(bound)) continue;
     const group = clients.find(({ name }) => name === bound.of);
     if (group === undefined) continue;
-    let [seen, bad, allowed] = [0, 0, Math.max(MISSES_MIN, misses)];
+    let seen = 0;
+    let bad = 0;
+    let allowed = Math.max(MISSES_MIN, misses);
     listen(world, bound, (at, value) => {
       if (at < warmUp || at >= duration || !isCounting()) return;
       seen += 1;

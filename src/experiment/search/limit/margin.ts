@@ -1,10 +1,10 @@
 /** Maps the margin of a design: the smallest size of each trigger after which the system stays down, by load. */
 
 import type { Threshold, Trigger } from '../../../analysis/results/stability.js';
-import { findBoundary } from '../../../analysis/stats/crossing.js';
 import { SECOND } from '../../../kernel/time.js';
 import { type Examined, examine, hasSurvived, observe } from '../../collapse/examine.js';
 import { type Design, TRIGGER_OPERATIONS, trialOf } from '../../collapse/triggers.js';
+import { findBoundary } from '../../evaluate/boundary.js';
 import type { Laboratory } from './laboratory.js';
 
 /** The range of sizes, relative to the usual size of a trigger, and the precision of a threshold. */

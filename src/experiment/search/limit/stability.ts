@@ -3,7 +3,6 @@
 import { succeededOf, windowsOf } from '../../../analysis/metrics/metrics.js';
 import type { Advised } from '../../../analysis/results/advice.js';
 import type { Stability, TrialResult } from '../../../analysis/results/stability.js';
-import { findBoundary, ordinalRange } from '../../../analysis/stats/crossing.js';
 import { numbersFrom, put, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import {
@@ -16,6 +15,7 @@ import {
 } from '../../collapse/examine.js';
 import { periodOf, type Trial } from '../../collapse/trial.js';
 import { type Design, shortestSizeOf, TRIAL_COST, trialOf, triggersOf } from '../../collapse/triggers.js';
+import { findBoundary, ordinalRange } from '../../evaluate/boundary.js';
 import { goodputOf } from '../../evaluate/goodput.js';
 import type { Laboratory } from './laboratory.js';
 import { marginOf } from './margin.js';

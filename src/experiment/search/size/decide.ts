@@ -71,15 +71,13 @@ export async function decideValue(
     side,
     isFinal: !isScouting,
   };
-  const [before, after] = [value.probe.excess, probe.excess];
+  const excesses = [value.probe.excess, probe.excess];
   return {
     ...value,
     evaluation,
     probe,
     followUp,
-    ...(Math.min(before, after) < 0 &&
-      Math.max(before, after) === Infinity &&
-      side && { isOverturned: true }),
+    ...(Math.min(...excesses) < 0 && Math.max(...excesses) === Infinity && side && { isOverturned: true }),
     times: [...value.times, ...settings],
     ...(!isElsewhere(decision) && { duration: shown.scenario.duration }),
   };

@@ -1,6 +1,5 @@
 /** Reduces the runs of a value to what the search for a crossing needs: how far it is from its bounds, and how noisy. */
 
-import { isUnbounded } from '../../../../reports/charts/unmeasured.js';
 import { isOfInvalidRun } from '../../../analysis/results/reason-kinds.js';
 import type { MetricResult } from '../../../analysis/results/result.js';
 import { usedShare } from '../../../analysis/results/subject.js';
@@ -51,7 +50,7 @@ function excessOf({ verdict, reasons, bounds, isGrowing }: SizeEvaluation): numb
   if ((isGrowing && verdict !== 'pass') || reasons.some(isOfInvalidRun)) return Infinity;
   const known = bounds.filter(
     (each) =>
-      each.verdict !== 'inconclusive' || each.metric.value !== null || isUnbounded(each.metric.missing),
+      each.verdict !== 'inconclusive' || each.metric.value !== null || each.metric.at_least_ms !== undefined,
   );
   const excess = log(Math.max(0, ...known.map((each) => usedOf(each.metric, usedBy(each)))));
   if (excess > 0 && verdict !== 'pass') return excess;
