@@ -126,7 +126,7 @@ test.each<[string, string, readonly string[], readonly string[]]>([
   ['hunt', 'a hunt that finds a failure', ['hunt', 'behind.yaml', '--runs', '3', ...run], ['"minimal":{']],
   [
     'sizing',
-    'a sizing with a growing backlog and lengthened runs',
+    'a sizing with a growing backlog',
     [
       'size',
       'patient.yaml',
@@ -136,7 +136,7 @@ test.each<[string, string, readonly string[], readonly string[]]>([
       'mean(users) < 10s',
       ...run,
     ],
-    ['"missing":"growing"', '"duration_s"', '"answer":{"text":"3"'],
+    ['"missing":"growing"', '"answer":{"text":"3"'],
   ],
   [
     'theory',

@@ -58,7 +58,8 @@ test('M/M/1 sustains mu - ln(10) / t with p90 < t, and drains an overload as the
   // The tolerance is 3 % for the precision of the search, plus 3 % for the error of its estimate.
   expectJustBelow(found.answer?.number, 100 - Math.LN10 / 0.1, 0.06);
   expect(found.resources[0]!.fullAt! / 100).toBeCloseTo(1, 1);
-  expectFluidRecovery(found, 100, 0.2);
+  // The trial is one run. Its 12,600 arrivals and departures give the backlog of 1,040 a standard deviation of 11 %.
+  expectFluidRecovery(found, 100, 3 * 0.11);
   expect(found.output).toMatch(/it recovers from a spike to twice the load/);
   const { files } = await renderLimit(found);
   expect(files.get('charts/limit.svg')).toMatch(/(recovers within|drains in).*Utilisation.*at the limit/s);
@@ -130,6 +131,7 @@ clients:
   users: { target: api, arrivals: constant(20/s), operations: { get: 100% } }
 expect: [ p50(users) < 60ms, throughput(users) > 19/s ]
 `,
+    '--no-advice',
     '--precision',
     '30%',
   );
