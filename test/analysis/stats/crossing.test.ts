@@ -320,7 +320,7 @@ describe('a noisy response', () => {
       expect(all.filter(({ failure, truth }) => failure! < truth).length).toBeLessThanOrEqual(10);
       expect(median(all.map(({ width }) => width))).toBeLessThan(widthMax);
       expect(median(all.map(({ answer, truth }) => 1 - answer! / truth))).toBeLessThan(
-        slope < 1 ? 0.15 : 0.03,
+        slope < 1 ? 0.15 : 1.25 * range.precision,
       );
       expect(median(all.map(({ runs }) => runs))).toBeLessThan(runsMax);
     },

@@ -45,6 +45,7 @@ test('run loads no other command or renderer, workers load no command, and a sec
   ]);
   expect(modulesOf('worker', /executors|commander|\/cli\/|reports\/(pages|charts\/index)|vega/)).toEqual([
     'src/host/executors/throttled.ts',
+    'src/host/executors/ticket.ts',
     'src/host/executors/worker.ts',
   ]);
   const written = () => ['cli', 'worker'].flatMap(cacheOf).map((path) => statSync(path).mtimeMs);
