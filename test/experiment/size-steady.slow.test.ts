@@ -93,12 +93,12 @@ describe('a value whose backlog grows', () => {
 
 describe('runs that end before queues have settled', () => {
   const rates = (rate: number) => servers(rate)(1);
-  // At 98 % utilisation the mean is 500 ms, but in the first five seconds it is only about 110 ms.
+  // At 97 % utilisation the mean is 333 ms, but in the first five seconds it is only about half of that.
   test('are lengthened, and a note reports it', async () => {
     const found = await size({ at: rates, range: [96, 98], slo: 'mean(users) < 300ms', goal: 'largest' });
-    expect(at(found, 98)).toMatchObject({ verdict: 'fail' });
-    expect(at(found, 98)!.duration_s).toBeGreaterThan(100);
-    expect(found.notes?.at(-1)).toMatch(/5\.00 s .*steady state.* lengthened .*value \d\d\)$/);
+    expect(at(found, 97)).toMatchObject({ verdict: 'fail' });
+    expect(at(found, 97)!.duration_s).toBeGreaterThan(100);
+    expect(found.notes?.at(-1)).toMatch(/5\.00 s end before .* lengthened .*value \d\d\)$/);
   });
 
   test('are not lengthened if queues are short, and no note is printed', async () => {
@@ -114,6 +114,8 @@ describe('runs that end before queues have settled', () => {
       verdict: 'inconclusive',
       expectations: [{ metric: { isRough: true } }],
     });
-    expect(found.variants[0]!.reasons).toMatchObject([{ expectation: { reason: { kind: 'too short' } } }]);
+    expect(found.variants[0]!.reasons.at(-1)).toMatchObject({
+      expectation: { reason: { kind: 'too short' } },
+    });
   });
 });

@@ -98,6 +98,7 @@ export function* findCrossing(problem: Problem): Generator<readonly number[], Cr
       next = endsOf(view, fit).filter(
         (end) => !probes.some(({ value, isFinal }) => value === end && isFinal),
       );
+    if (next.length === 0 && (problem.spent?.() ?? 1) < 1) next = withinInterval(view);
     if (next.length === 0) return crossingSoFar({ ...problem, goal });
     yield next;
   }
@@ -215,6 +216,15 @@ function withinGap(view: View, fit: Fit, round: number): number | undefined {
   const least = Math.min(low.value, high.value) + 1;
   const most = Math.max(low.value, high.value) - 1;
   return Math.min(most, Math.max(least, value));
+}
+
+/** A wide interval rests on a curve from few runs. Returns the undecided value that is nearest to its middle, if any. */
+function withinInterval({ probes, precision }: View): number[] {
+  const low = probes.findLast(({ side }) => side === 'pass')?.at ?? Infinity;
+  const high = probes.find(({ at, side }) => at > low && side === 'fail')?.at ?? -Infinity;
+  const inside = probes.filter(({ at }) => at > low && at < high);
+  if (high - low <= GAP_MAX * precision || inside.some(({ isFinal }) => isFinal)) return [];
+  return [greatest(inside, ({ at }) => -Math.abs(2 * at - low - high))?.value ?? []].flat();
 }
 
 /** The values on which the result rests. If none holds, that is the most favourable one. */

@@ -100,13 +100,13 @@ function coverageIn(subject: string, trials: ReturnType<typeof trialsOf>) {
   return { reported, ordinary };
 }
 
-function coverageOf(system: System, distances: readonly number[]) {
+function coverageOf(system: System, distances: readonly number[], experiments = EXPERIMENTS) {
   const bounds = boundsAt(system, distances);
   const population = populationOf(system, bounds, POPULATION);
   const trials = bounds.flatMap((text, i) => {
     const { scenario, runs } = withOnlyBound(population, i);
     // Without the floor, as in a search, runs stop earliest.
-    const own = trialsOf(scenario, runs, EXPERIMENTS / bounds.length, system === SMALL);
+    const own = trialsOf(scenario, runs, experiments / bounds.length, system === SMALL);
     coverageIn(`  ${text}`, own);
     return own;
   });
@@ -118,7 +118,7 @@ for (const system of SYSTEMS)
     expect(excessOf(coverageOf(system, DISTANCES).reported)).toBeLessThanOrEqual(0);
   });
 
-const small = once(() => coverageOf(SMALL, [3]));
+const small = once(() => coverageOf(SMALL, [3], 3 * EXPERIMENTS));
 
 test('intervals cover the truth if only runs that agree stop early', () => {
   expect(excessOf(small().reported)).toBeLessThanOrEqual(0);

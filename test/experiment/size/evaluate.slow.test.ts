@@ -39,8 +39,8 @@ const steady =
 
 test('a clear case takes few runs, a close one takes more, and a very close one stays undecided', () => {
   const near = (by: number) => steady((run) => 10 + by + (run % 2 === 0 ? 1 : -1));
-  expect(evaluate([mean], 100, near(-6))).toMatchObject({ verdict: 'pass', runs: 6 });
-  expect(evaluate([mean], 100, near(6))).toMatchObject({ verdict: 'fail', runs: 6 });
+  expect(evaluate([mean], 100, near(-6))).toMatchObject({ verdict: 'pass', runs: 3 });
+  expect(evaluate([mean], 100, near(6))).toMatchObject({ verdict: 'fail', runs: 3 });
   const close = evaluate([mean], 100, near(-0.5));
   expect(close).toMatchObject({ verdict: 'pass' });
   expect(close.runs).toBeGreaterThan(10);

@@ -30,7 +30,7 @@ test('least-connections spreads the retries of a crashed node over the others', 
 });
 
 test('size says that a value fails only on its cost', () => {
-  const scenario = workers(130, 'expect: [ availability(users) > 95%, cost < $1500/month ]');
+  const scenario = workers(230, 'expect: [ availability(users) > 95%, cost < $1500/month ]');
   expect(output('size', scenario, '--vary', 'nodes.workers.count=1..3', '--runs', '3')).toContain(
     '(over budget)',
   );

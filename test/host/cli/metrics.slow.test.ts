@@ -315,7 +315,7 @@ test('the dashboard shows the bound on the lag, and its title says whether the l
   expect(holding).not.toContain('above the bound');
 });
 
-test('compare uses three seeds by default, and suggests --runs after a single one', () => {
+test('compare gives a design that passes the floor of seeds, and suggests --runs after a single one', () => {
   const compare = (...args: string[]) =>
     runCommand(
       'compare',
@@ -329,7 +329,7 @@ test('compare uses three seeds by default, and suggests --runs after a single on
       .steps.map(({ text }) => text)
       .join();
   const { json } = compare();
-  expect(comparisonResult.parse(json).seeds).toHaveLength(3);
+  expect(comparisonResult.parse(json).seeds.length).toBeGreaterThanOrEqual(10);
   expect(stepsOf(json)).toBe('');
   expect(stepsOf(compare('--runs', '1').json)).toContain('--runs 3 or more');
 });

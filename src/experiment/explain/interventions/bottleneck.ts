@@ -121,7 +121,8 @@ async function bestAttempt(
     alike,
     (each) => gain(each) - sumOf(each.moves, ({ candidate }) => rankOf(candidate)),
   );
-  return best && withoutNeedless(best, search);
+  // The resource that would fill next is not the bottleneck, so a change needs no headroom here.
+  return best && withoutNeedless(best, search, (smaller) => passed().includes(smaller));
 }
 
 /** A limit may only wait for hardware, more nodes enlarge all resources of a group, and less work always helps. */

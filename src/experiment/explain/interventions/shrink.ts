@@ -27,12 +27,16 @@ function suffices(smaller: Attempt | undefined, generous: Attempt): smaller is A
 }
 
 /** Takes back the moves that a variant does not need. */
-export async function withoutNeedless(passed: Attempt, { attempt }: Search): Promise<Attempt> {
+export async function withoutNeedless(
+  passed: Attempt,
+  { attempt }: Search,
+  isEnough = (smaller: Attempt): boolean => suffices(smaller, passed),
+): Promise<Attempt> {
   let best = passed;
   for (const move of passed.moves) {
     const rest = best.moves.filter(({ candidate }) => candidate !== move.candidate);
     const smaller = rest.length === 0 ? undefined : await attempt(rest);
-    if (suffices(smaller, passed)) best = smaller;
+    if (smaller !== undefined && isEnough(smaller)) best = smaller;
   }
   return best;
 }
