@@ -123,7 +123,11 @@ export function slownessText(runsNeeded: number, runs = runsNeeded): string {
 
 /** What the line of a bound adds to its value if the verdict is weaker than it looks, or open. */
 export const caveatText = (result: ExpectationResult): string =>
-  doubtText(result) + outageText(result.metric?.period);
+  doubtText(result) +
+  outageText(result.metric?.period) +
+  (result.metric?.outage_s
+    ? `; equal to a full outage of ${formatDuration(result.metric.outage_s * SECOND)}`
+    : '');
 
 const outageText = (period: MetricResult['period']): string =>
   period

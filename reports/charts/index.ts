@@ -13,6 +13,7 @@ import { expectation } from './bounds.js';
 import { cheapest } from './cheapest.js';
 import { comparison } from './comparison.js';
 import { dashboard } from './dashboard.js';
+import { errorBudgetChart } from './error-budget.js';
 import { isViolation, leadBound, sweptBound } from './expectation.js';
 import { withSubtitle } from './frame.js';
 import { guarantees } from './guarantees.js';
@@ -50,6 +51,7 @@ export type FamilyCharts = readonly {
 
 export const runCharts = (families: FamilyCharts): readonly Chart[] => [
   sensitivity,
+  errorBudgetChart,
   operations,
   spaceTime,
   dashboard,
@@ -211,6 +213,7 @@ function proofsOf(
 ): readonly Chart[] {
   const { result, detail } = data;
   if (result.verdict === 'fail' && detail.failure?.operations.length) return [operations];
+  if (errorBudgetChart.applies(data)) return [errorBudgetChart];
   if (result.reasons[0]?.kind === 'leak' || result.phases?.trial !== undefined) return [dashboard];
   const proofs = ownProofs(data, all);
   if (proofs.length > 0) return proofs;

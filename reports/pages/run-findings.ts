@@ -1,11 +1,13 @@
 /** The lines below the table of a run. Each is a measured value, a recorded event or the result of an experiment. */
 
-import { formatDuration, formatNumber, formatShare } from '../../src/analysis/format.js';
-import type { ReportData, Result } from '../../src/analysis/results/result.js';
+import { formatDuration, formatShare } from '../../src/analysis/format.js';
+import type { ReportData } from '../../src/analysis/results/result.js';
 import { MILLISECOND } from '../../src/kernel/time.js';
+import { leadBudget } from '../charts/error-budget.js';
 import { isViolation, leadBound } from '../charts/expectation.js';
 import { causeRemarks } from './advice.js';
 import { costRemarks } from './cost.js';
+import { budgetRemarks } from './error-budget.js';
 import { remark } from './overview.js';
 import type { Remark } from './page.js';
 import { eventRemarks, failureRemarks } from './phase-table.js';
@@ -15,9 +17,10 @@ const HOPS_MAX = 3;
 /** @param evidence the explanation of the verdict by its checker */
 export function findingsOf(data: ReportData, evidence: string): Remark[] {
   const { result } = data;
-  const { verdict, cause, yearly, phases, uncertainty } = result;
+  const { verdict, cause, phases, uncertainty } = result;
+  const budget = leadBudget(result);
   // Errors and latency do not explain a violation of correctness.
-  const isOfLoad = verdict === 'fail' && !isViolation(data);
+  const isOfLoad = verdict === 'fail' && !isViolation(data) && !budget;
   // If the cause is known, omit the remark that no fault caused the failure.
   const isCauseShown =
     cause && (!result.diagnosis?.causes.length || cause.faults.length + cause.network.length > 0);
@@ -31,7 +34,7 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   const others = [
     ...(uncertainty ? [remark('Inputs', `${uncertainty.text} ${uncertainty.advice ?? ''}`.trim())] : []),
     ...costRemarks(result),
-    ...(yearly ? [remark('Per year', yearlyText(yearly))] : []),
+    ...(budget ? budgetRemarks(budget) : []),
   ];
   const ranked = [
     ...explanation,
@@ -47,9 +50,6 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
     rank: ranked.indexOf(each),
   }));
 }
-
-const yearlyText = (yearly: NonNullable<Result['yearly']>): string =>
-  `the faults cost ${yearly.total.atLeast ? 'at least ' : ''}${formatNumber(yearly.total.minutes)} minutes a year`;
 
 /** Where the time went, for the slowest successful work of the failed bound or for its failed work, whichever took longer. */
 function timeRemarks(data: ReportData): Remark[] {

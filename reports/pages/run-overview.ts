@@ -5,6 +5,7 @@ import { STEPS_MAX } from '../../src/analysis/results/chain.js';
 import type { Reason } from '../../src/analysis/results/reason.js';
 import type { ExpectationResult, ReportData } from '../../src/analysis/results/result.js';
 import { IN_MOST_RUNS } from '../../src/analysis/results/subject.js';
+import { leadBudget } from '../charts/error-budget.js';
 import { isViolation, leadBound } from '../charts/expectation.js';
 import { joinedRange } from '../charts/text.js';
 import { causeText, caveatText, formatterOf, variesByRun } from '../expectation-reason.js';
@@ -15,6 +16,7 @@ import { steadinessText } from '../steadiness-text.js';
 import { uncontrolledTexts } from '../uncontrolled-text.js';
 import { adviceRemarks } from './advice.js';
 import { assumedTexts } from './assumed.js';
+import { budgetTable, neverRecoversTexts } from './error-budget.js';
 import { aside, basisOf, command, type Overview, remark, sentence, worstFirst } from './overview.js';
 import { type Check, type Drawn, questionText } from './page.js';
 import { phaseTable } from './phase-table.js';
@@ -36,7 +38,12 @@ export function verdictOverview(data: Judged): Overview {
     checks: checksOf(data),
     findings: [],
     steps: [],
-    basis: [basisOf(result), result.period && periodText(result.period, result.followUp)]
+    basis: [
+      basisOf(result),
+      result.errorBudgets
+        ? 'each with the steady state and one episode of each cause'
+        : result.period && periodText(result.period, result.followUp),
+    ]
       .filter(Boolean)
       .join('; '),
     rerun: '',
@@ -50,6 +57,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
   const isViolated = verdict === 'fail' && isViolation(data);
   const { reason, explanation = '', rest = '' } = answerOf(data);
   const { failure } = detail;
+  const budget = leadBudget(result);
   const late = lateFailureText(result.followUp);
   const isWitnessed = verdict === 'fail' && failure !== undefined && failure.operations.length > 0;
   // Omit the context of a missed bound. It lists active faults and leaders, which repeat the cause or are irrelevant.
@@ -76,7 +84,9 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
     ...verdictOverview(data),
     warnings: warningsOf(data, reason),
     assumed: assumedTexts(result.assumed),
-    numbers: phases && phaseTable(phases, isViolated),
+    numbers: budget
+      ? { table: budgetTable(budget), noun: 'cause' }
+      : phases && phaseTable(phases, isViolated),
     findings: [
       ...(late ? [{ ...remark('When', late), rank: -1 }] : []),
       ...findingsOf(data, `${explanation} ${isAdvice ? '' : evidence || rest || context}`.trim()),
@@ -102,6 +112,7 @@ function warningsOf({ result }: ReportData, answered: Reason | undefined): Overv
     ? ' The charts and histories of the report are from the repeated run.'
     : '';
   return [
+    ...neverRecoversTexts(result),
     ...sqlErrorTexts(result.sqlErrors).map(sentence),
     ...uncontrolledTexts(result.uncontrolled, result.notRepeated).map((text) => text + shown),
     ...others.map((reason) => ({ text: sentence(reasonText(reason)), fact: sentence(reasonFact(reason)) })),
@@ -138,7 +149,8 @@ export function checksOf(data: Judged): Check[] {
 /** The value of a bound with its 95 % interval, if it has both. */
 function intervalOf(expectation: ExpectationResult): Pick<Check, 'besideAnswer'> {
   const { metric } = expectation;
-  if (metric?.value == null || metric.ciLow === null || metric.ciHigh === null) return {};
+  if (metric?.value == null || metric.ciLow === null || metric.ciHigh === null || metric.isOfPeriod)
+    return {};
   const { value, ciLow, ciHigh, bound, resource, violating } = metric;
   const format = (each: number) => formatBeside(each, bound, formatterOf(metric));
   if (expectation.undetectedShare !== undefined)

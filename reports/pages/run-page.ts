@@ -18,6 +18,7 @@ import { steadinessText } from '../steadiness-text.js';
 import { searchNote } from './advice.js';
 import { chainBlocks } from './chain.js';
 import { costBlocks } from './cost.js';
+import { budgetBlocks } from './error-budget.js';
 import { type Overview, type ResultPage, resultPage, sentence } from './overview.js';
 import {
   type Block,
@@ -41,7 +42,6 @@ import { summaryTables } from './summary.js';
 import { systemInDetail } from './system-page.js';
 import { printed } from './terminal.js';
 import { formatTimeline } from './timeline.js';
-import { yearlyBlocks } from './yearly.js';
 
 const FAILING_MAX = 50;
 /** Maximum number of occurrences of a repeated fault, or of nodes, that are listed. */
@@ -64,12 +64,12 @@ export function composePage(data: ReportData, drawn: Drawn): ResultPage {
     ],
     timeline: [...only('pages', [...outages(data), ...whatHappened(data)]), ...faults(data)],
     metrics: [
+      ...budgetBlocks(result),
       ...steadiness.filter((text) => !overview.warnings.includes(text)).map((text) => note(text)),
       ...(result.extended === undefined ? [] : [note(result.extended)]),
       ...summaryTables(data),
       ...data.tables.flatMap(familyTable),
       ...costBlocks(result.rows),
-      ...yearlyBlocks(result.yearly),
     ],
     components: [...resourceBlocks(result.resources), ...systemInDetail(data, drawn)],
     reproduce: reproduce(result, {
@@ -251,6 +251,7 @@ function whatHappened(data: ReportData): Block[] {
 
 function faults({ result, detail }: ReportData): Block[] {
   const section = (blocks: readonly Block[]) => titled('Faults and their effects', blocks);
+  if (result.errorBudgets) return [];
   if (result.faults.length === 0) return only('pages', section([paragraph('No faults were injected.')]));
   const here = groupRepeated(detail.faults.map((fault, i) => ({ ...fault, number: i + 1 })));
   const rows = result.faults.slice(0, FAULTS_MAX).map((fault, i) => {

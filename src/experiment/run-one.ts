@@ -9,6 +9,7 @@ import { withoutWindow } from '../scenario/expectations/index.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Models } from '../scenario/source.js';
 import { runTrials } from './collapse/stable.js';
+import { withEpisodes } from './episodes/episodes.js';
 import { subjectOf } from './explain/chain/subject.js';
 import { spanToShow } from './explain/detail/window.js';
 import { diagramOf } from './explain/diagram.js';
@@ -102,7 +103,7 @@ export function evaluateRecord(
     kind: 'finished',
     seed: record.seed,
     summary: {
-      ...withImpact(summary, scenario, record),
+      ...withEpisodes(withImpact(summary, scenario, record), scenario, models, record, options),
       ...(record.duringOutage && {
         duringOutage: summarise(outageOf(scenario)!, record.duringOutage, linearizableObject),
       }),

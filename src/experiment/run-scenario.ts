@@ -46,7 +46,7 @@ export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'f
   /** Receives a failure before reruns test which faults cause it. */
   readonly onFailure?: (outcome: Concluded) => void;
   /** Receives the outcome before each study that adds to it. The study waits for the listener. */
-  readonly onStudy?: (outcome: Concluded, study: 'yearly loss' | 'sensitivity' | 'remedies') => unknown;
+  readonly onStudy?: (outcome: Concluded, study: 'sensitivity' | 'remedies') => unknown;
   /** Receives the outcome with the remedies so far, whenever one is confirmed. */
   readonly onRemedy?: (outcome: Concluded) => void;
 }
@@ -77,7 +77,14 @@ export async function runScenario(
   let { settings = [] } = request;
   let stated = loaded;
   let ran = await runSeeds(file, loaded, request, runner);
-  for (let times = 0; times < LONGER_MAX && ran.precision?.longer !== undefined && !runner.stopped; times++) {
+  for (
+    let times = 0;
+    times < LONGER_MAX &&
+    !loaded.scenario.timing?.recurring &&
+    ran.precision?.longer !== undefined &&
+    !runner.stopped;
+    times++
+  ) {
     const before = `${ran.scenario.duration / 1e9}s`;
     const duration = `${ran.precision.longer / 1e9}s`;
     runner.report(
@@ -115,8 +122,7 @@ export async function runScenario(
       request.onFailure && ((failed: Experiment) => request.onFailure!({ ...failed, scenario }));
     const concluded = await shown.experiment.concludeWithCause(runner, requested, inputs, onFailure);
     const design = { source, settings, shown: scenario };
-    const measured = { ...point, scenario: ran.scenario };
-    return withStudies({ ...concluded, scenario }, measured, design, request, runner);
+    return withStudies({ ...concluded, scenario }, design, request, runner);
   }
   if (runner.stopped) return runShortened(ran.scenario, loaded.models, ran.options, ran.reached);
   throw new UsageError(`${file}: there is no result, because every run crashed its worker`);
@@ -172,21 +178,14 @@ function extended(
   return { ...outcome, result, report: { ...report, result } };
 }
 
-/** Adds what needs further runs, but cannot change the verdict. `measured` has the times of the measured period. */
+/** Adds what needs further runs, but cannot change the verdict. */
 async function withStudies(
   concluded: Concluded,
-  measured: Point,
   design: Design,
   request: ScenarioRequest,
   runner: Runner,
 ): Promise<Concluded> {
   let outcome = concluded;
-  if (outcome.scenario.faults.some(({ every }) => every !== undefined)) {
-    await request.onStudy?.(outcome, 'yearly loss');
-    const { lossPerYear } = await import('./explain/yearly.js');
-    const yearly = await lossPerYear(measured, outcome.result.seeds, runner);
-    if (yearly) outcome = extended(outcome, { yearly });
-  }
   if (request.sensitivity) {
     await request.onStudy?.(outcome, 'sensitivity');
     const { sensitivityOfRun } = await import('./search/sensitivity/run.js');

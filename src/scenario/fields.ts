@@ -41,10 +41,10 @@ const topFields = {
     '',
   ),
   duration: field({
-    is: 'duration',
+    is: 'time',
     positive: true,
     about:
-      'The end of the measured period, in simulated time. By default, Foretell chooses it: a run lasts until the system has settled, and has recovered from its faults. A hunt then uses 60s.',
+      'The end of the measured period, in simulated time. By default, Foretell chooses it: a run lasts until the system has settled, and has recovered from its faults. A hunt then uses 60s. If faults have an `mtbf`, it is the period of the SLO instead, such as 1y, and 30d by default.',
   }).optional(),
   continue: byDefault(
     field({

@@ -116,7 +116,9 @@ export function fileJsonSchema(
       }),
       link: section(fields.linkRule),
       fault: {
-        anyOf: faults.map((keyword) => section({ ...keyword.fields(outside), ...timeFields(keyword) })),
+        anyOf: faults.map((keyword) =>
+          section({ ...keyword.fields(outside), ...timeFields(keyword, outside) }),
+        ),
       },
       ...expressionSchemas(outside.keywords),
       ...Object.fromEntries(all.map((model) => [paramsName(model), paramsSchema(model)])),

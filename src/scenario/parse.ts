@@ -9,6 +9,7 @@ import * as z from 'zod';
 import { cached } from '../kernel/cached.js';
 import type { ReadFile } from '../language/data-file.js';
 import { childOf, type Node, readDocument } from '../language/document.js';
+import { field } from '../language/field.js';
 import { NOTHING_OUTSIDE } from '../language/outside.js';
 import { byPosition, type Problem } from '../language/problem.js';
 import {
@@ -47,6 +48,7 @@ import { readNetwork } from './read/network.js';
 import { reportContradictions } from './read/never.js';
 import { readNodes, type Sketch, sketchGroups } from './read/nodes.js';
 import { readTrafficPrices } from './read/price.js';
+import { checkRecurring, hasRates, recurringOf } from './read/recurring.js';
 import { type Check, readSweep, type SweptPath } from './read/sweep.js';
 import { withTiming } from './read/timing.js';
 import { readUnknown } from './read/unknown.js';
@@ -279,8 +281,11 @@ const SECTIONS = {
   unknown: z.unknown().optional(),
 };
 
+/** A time that is simulated has narrower limits than the period of an SLO. */
+const SIMULATED = { duration: field({ is: 'duration', positive: true, about: '' }).optional() };
+
 function readScenario(outer: ScenarioContext, root: Node, options: ParseOptions): Scenario | undefined {
-  const fields = { ...outer.fields.top, ...SECTIONS };
+  const fields = { ...outer.fields.top, ...SECTIONS, ...(!hasRates(root) && SIMULATED) };
   const { values, node } = readFields(outer, root, '', fields, root.offset, groupPathHints(root));
   if (root.kind !== 'map') return undefined;
   const regions = readRegions(outer, node('regions'));
@@ -288,7 +293,7 @@ function readScenario(outer: ScenarioContext, root: Node, options: ParseOptions)
   const operations = readDeclaredOperations(outer, node('operations'));
   const context = { ...outer, regions, keyClasses, operations };
   const seed = readSeed(context, node('seed'));
-  const { duration, warmUp } = values;
+  const { duration, warmUp } = hasRates(root) ? { ...values, duration: undefined } : values;
   const end = duration ?? DURATION_MAX;
   const warmUpNode = node('warmUp');
   if (warmUpNode !== undefined && duration !== undefined && warmUp !== undefined && warmUp.at >= duration)
@@ -303,7 +308,12 @@ function readScenario(outer: ScenarioContext, root: Node, options: ParseOptions)
   const nodes = readNodes({ ...context, duration }, sketch, readTrafficPrices(context, node('network')));
   const clients = readClients(context, sketch, nodes, end);
   const network = readNetwork(context, node('network'), sketch.groups);
-  const faults = readFaults(context, node('faults'), withRoles(sketch.groups, nodes), duration);
+  const { faults, recurring } = readFaults(
+    context,
+    node('faults'),
+    withRoles(sketch.groups, nodes),
+    duration,
+  );
   if (nodes.length + clients.length === sketch.groups.size) {
     const parts = { nodes, clients, faults, operations };
     reportContradictions(context, sketch, { nodes, faults, network });
@@ -323,17 +333,9 @@ function readScenario(outer: ScenarioContext, root: Node, options: ParseOptions)
   if (question === undefined || maxEvents === undefined) return undefined;
   const name = values.name ?? nameFrom(options.file);
   const plugins = readPlugins(context, node('plugins'));
-  const head = {
-    name,
-    question,
-    duration: end,
-    warmUp: warmUp.at,
-    warmUpBy: warmUp.by,
-    seed,
-    runs,
-    operations,
-  };
+  const head = { name, question, duration: end, warmUp: warmUp.at, warmUpBy: warmUp.by, seed, runs };
   const parts = {
+    operations,
     plugins,
     families: options.families,
     ...unknown,
@@ -344,7 +346,9 @@ function readScenario(outer: ScenarioContext, root: Node, options: ParseOptions)
   const timed = withTiming(read, root, options.models, {
     isContinued: values.continue !== false,
     effort: values.effort ?? 1,
+    ...(recurring.length > 0 && { recurring: recurringOf(recurring, clients, values.duration) }),
   });
+  if (recurring.length > 0) checkRecurring(context, root, timed);
   return {
     ...timed,
     clients: readClock(context, sketch, timed.clients, { duration: timed.duration, warmUp, warmUpNode }),

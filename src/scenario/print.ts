@@ -26,6 +26,8 @@ import { printDefects } from '../sim/deployments/defects.js';
 import { printLifecycle } from '../sim/deployments/lifecycle.js';
 import { printNodes } from '../sim/faults/fault.js';
 import { type Fault, occurrencesOf, printAction } from '../sim/faults/index.js';
+import type { RecurringFault } from '../sim/faults/recurring.js';
+import { printRate } from '../sim/faults/recurring.js';
 import { printPod } from '../sim/pods/resources.js';
 import { SESSION_DEFAULTS } from '../sim/sessions/spec.js';
 import { OTHER, printSteps } from '../sim/steps/index.js';
@@ -107,7 +109,10 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
         ]),
       ),
     ),
-    faults: unlessEmpty(faultTrees(scenario)),
+    faults: unlessEmpty([
+      ...faultTrees(scenario),
+      ...(scenario.timing?.recurring?.faults.map(recurringTree) ?? []),
+    ]),
     expect: unlessEmpty(scenario.expect.map(({ text }) => text)),
     observe: unlessEmpty(scenario.observe.map(({ text }) => text)),
     report: unlessEmpty(scenario.report),
@@ -418,17 +423,27 @@ function printWarmUp({ warmUp, warmUpBy }: Scenario): string {
 }
 
 function timesTree(scenario: Scenario): Fields {
-  const { open = [], isContinued = true, effort = 1 } = scenario.timing ?? {};
+  const { open = [], isContinued = true, effort = 1, recurring } = scenario.timing ?? {};
   const isOpen = open.includes('duration');
   const warmUp = printWarmUp(scenario);
   const mayBeChosen = isOpen || (scenario.timing?.isContinued && scenario.expect.some(isStatistical));
   return {
-    duration: isOpen ? undefined : durationNotation(scenario.duration),
+    duration: recurring
+      ? durationNotation(recurring.period)
+      : isOpen
+        ? undefined
+        : durationNotation(scenario.duration),
     continue: unless(isContinued, true),
     effort: unless(effort, 1),
     warmUp: mayBeChosen && !open.includes('warmUp') ? warmUp : unless(warmUp, '0s'),
   };
 }
+
+const recurringTree = ({ action, mtbf, mttr }: RecurringFault): Tree => ({
+  ...printAction(action),
+  mtbf: printRate(mtbf),
+  mttr: printRate(mttr),
+});
 
 /** Repetitions are listed one by one if some of them were changed or removed. */
 function faultTrees(scenario: Scenario): readonly Tree[] {
@@ -436,14 +451,11 @@ function faultTrees(scenario: Scenario): readonly Tree[] {
   const textOf = (all: readonly Fault[]) => all.map(({ text }) => text).join();
   const isRegular = textOf(entriesOf(faults).flatMap((each) => occurrencesOf(each, end))) === textOf(faults);
   const time = (ns = Infinity) => (ns === Infinity ? undefined : durationNotation(ns));
-  return (isRegular ? entriesOf(faults) : faults).map(
-    ({ at, duration, every, repeats, action, isPinned }) => ({
-      at: isRegular && timing?.open.includes('at') ? undefined : time(at),
-      for: time(duration),
-      every: time(every),
-      ...(isRegular && repeats && { every: time(repeats.every), until: time(repeats.until) }),
-      ...printAction(action),
-      pinned: isPinned,
-    }),
-  );
+  return (isRegular ? entriesOf(faults) : faults).map(({ at, duration, repeats, action, isPinned }) => ({
+    at: isRegular && timing?.open.includes('at') ? undefined : time(at),
+    for: time(duration),
+    ...(isRegular && repeats && { every: time(repeats.every), until: time(repeats.until) }),
+    ...printAction(action),
+    pinned: isPinned,
+  }));
 }

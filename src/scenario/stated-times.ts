@@ -2,7 +2,9 @@
 
 import type { Period } from '../analysis/record/grid.js';
 import type { Duration, Instant } from '../kernel/time.js';
+import type { Daily } from '../language/arrivals/daily.js';
 import type { Plan } from '../model/extensions.js';
+import type { RecurringFault } from '../sim/faults/recurring.js';
 import type { ExpectationData } from './expectations/keyword.js';
 
 export interface Timing {
@@ -27,10 +29,22 @@ export interface Timing {
   readonly hasImpact?: true;
   /** The runs that this scenario continues; see `experiment/run/earlier.ts`. */
   readonly earlier?: readonly EarlierRun[] | undefined;
+  /** Set if faults have rates. The scenario's own times are then those of its steady state. */
+  readonly recurring?: Recurring | undefined;
+  /** Further borders for the cells of the record. */
+  readonly cuts?: readonly Instant[];
   readonly timers: readonly Timer[];
   readonly plans: readonly GroupPlan[];
   /** The client groups that state `until`. The others send for as long as a run lasts. */
   readonly ending: readonly string[];
+}
+
+export interface Recurring {
+  /** The period of the SLO in ns. It may exceed the end of simulated time. */
+  readonly period: number;
+  readonly faults: readonly RecurringFault[];
+  /** The daily traffic as the file states it, because a run may hold it at its peak. */
+  readonly daily: readonly { readonly group: string; readonly arrivals: Daily }[];
 }
 
 export interface EarlierRun {

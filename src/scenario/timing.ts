@@ -160,11 +160,14 @@ export function timeSettings(stated: Scenario, variant: Scenario): Setting[] {
   const open = stated.timing?.open ?? [];
   // The bounds apply until the recovery only as long as the duration is left out.
   const isChosen = variant.timing?.isChosen === true;
+  // With rates, `duration` is the period of the SLO.
+  if (variant.timing?.recurring) return [];
   const time = (path: string, own: number, other: number, isOpen = false) =>
     own === other && !isOpen ? [] : [{ path, value: durationNotation(own) }];
   const entries = entriesOf(stated.faults);
   const before = withoutDefaultStart(stated);
   return [
+    ...(stated.timing?.recurring ? [{ path: 'faults', value: '[]' }] : []),
     ...time('warmUp', variant.warmUp, stated.warmUp, open.includes('warmUp')),
     ...(isChosen ? [] : time('duration', variant.duration, stated.duration, open.includes('duration'))),
     ...entriesOf(variant.faults).flatMap(({ at, repeats }, i) => [

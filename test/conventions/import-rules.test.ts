@@ -38,9 +38,17 @@ const MAY_IMPORT = {
 };
 
 /** The folders of `src/experiment`. Each may import only from those before it, and none from the loose files. */
-const EXPERIMENT = ['run', 'evaluate', 'collapse', 'predict', 'verdict', 'explain', 'search', 'hunt'].map(
-  (name) => `src/experiment/${name}`,
-);
+const EXPERIMENT = [
+  'run',
+  'evaluate',
+  'collapse',
+  'episodes',
+  'predict',
+  'verdict',
+  'explain',
+  'search',
+  'hunt',
+].map((name) => `src/experiment/${name}`);
 
 const OURS = '^(src|models|reports)/';
 const forbid = (name: string, from: Paths, to: Paths) => ({ name, from, to });

@@ -40,6 +40,12 @@ export const metric = record('The metric that an expectation bounds, over all ru
   isRough: mark(
     'Present if the runs are too short to reach a steady state. The interval then includes their bias.',
   ),
+  isOfPeriod: mark(
+    'Present if faults have an mtbf. The value is then a share of good operations: the lower of its mean and the share that nine periods of ten reach.',
+  ),
+  outage_s: number(
+    'For availability or errors under faults: the time of full outage that would fail as many operations.',
+  ).exactOptional(),
   isSequential: mark(
     'Present if the interval is the one on which the runs stopped. It is wider than that of a fixed number of runs.',
   ),

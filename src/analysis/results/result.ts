@@ -29,6 +29,7 @@ import {
 } from './definition.js';
 import type { MessageRow, OperationRow } from './detail-rows.js';
 import type { Diagram } from './diagram.js';
+import { errorBudget } from './error-budget.js';
 import { expectation, type metric, opensWith } from './expectation.js';
 import { followUp, period } from './follow-up.js';
 import { phases } from './phases.js';
@@ -44,8 +45,6 @@ import { system } from './system.js';
 import { uncertainty } from './uncertainty.js';
 import { notRepeated, uncontrolled } from './uncontrolled.js';
 import { warnings } from './warning.js';
-import { yearly } from './yearly.js';
-
 export const row = record('One measurement. Its keys are the columns of rows.csv.', {
   ...statistic,
   value: numberOrNull('The measured value, or null if there was nothing to measure.'),
@@ -137,7 +136,10 @@ export const result = record('Output of foretell run and foretell replay.', {
   ...sizeFields,
   ...podFields,
   uncertainty: uncertainty.exactOptional(),
-  yearly: yearly.exactOptional(),
+  errorBudgets: list(
+    'Present if faults have an mtbf. The rows then describe the system between failures.',
+    errorBudget,
+  ).exactOptional(),
   sensitivity: headroom.exactOptional(),
   phases: phases.exactOptional(),
   system: system.exactOptional(),

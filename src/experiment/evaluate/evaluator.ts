@@ -31,11 +31,13 @@ import type { RunSummary } from '../run/summary.js';
 import { findWorstRun } from './bounds/checks.js';
 import { type Finding, findingOf, type SeedEvaluation, type Standard, scaleOf } from './bounds/finding.js';
 import { poolObserved } from './bounds/informational.js';
+import { withOutageTime } from './bounds/outage-time.js';
 import { findPerRun, typicalRun, valueOverRuns } from './bounds/per-run.js';
 import { type Exceedance, exceedanceOf, findMaximum, findMeasured, findPooled } from './bounds/pooled.js';
 import { expectationResultOf } from './bounds/result.js';
 import { withUnpushed } from './bounds/unpushed.js';
 import { ceilingOf, FLOOR, RUN_OVERHEAD, SEEDS, seedsWithin, shareOfFloor, workOf } from './budget.js';
+import { findOverPeriod } from './error-budget.js';
 import { goodputOf, totalOf } from './goodput.js';
 import { findingAtGuard } from './guards.js';
 import { overWholePeriods } from './schedules.js';
@@ -103,7 +105,7 @@ export function createEvaluator(scenario: Scenario, options: EvaluatorOptions = 
   const resultOf = (expectation: Expectation, bySeed: readonly SeedEvaluation[]): ExpectationResult => {
     const isStoppedOn = checked > 0 && runs.length > 1 && expect.includes(expectation);
     const found = evidence.find(expectation, bySeed, isStoppedOn ? earlyStandardOf(standard) : undefined);
-    return expectationResultOf(expectation, found, bySeed, {
+    return expectationResultOf(expectation, withOutageTime(expectation, found, scenario, merged), bySeed, {
       standard,
       statistics: found.period ? [] : metricsOf(scenario, [...merged.stations.values()]),
       steady: isSteady(steadiness) && scenario.timing?.isChosen ? scenario : undefined,
@@ -238,7 +240,10 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker): Evid
     if (!isStatistical(expectation)) return undefined;
     if (expectation.kind === 'bound') {
       const find = expectation.metric.kind === 'max' ? findMaximum : findPooled;
-      return find(expectation, bySeed, exceedances.get(expectation)!, { ...all, early });
+      return (
+        findOverPeriod(expectation, scenario, runs) ??
+        find(expectation, bySeed, exceedances.get(expectation)!, { ...all, early })
+      );
     }
     if (expectation.kind !== 'measured' || expectation.metric.kind === 'max')
       return findPerRun(expectation, bySeed, early);
@@ -303,7 +308,10 @@ function withRareEvents(
   scenario: Scenario,
 ): Finding {
   const reason =
-    found.verdict === 'pass' && found.value !== undefined && rareEventFor(bound, found.value, runs, scenario);
+    found.verdict === 'pass' &&
+    found.value !== undefined &&
+    !found.metric &&
+    rareEventFor(bound, found.value, runs, scenario);
   if (!reason) return found;
   if ('durationNeeded_s' in reason) return { ...found, verdict: 'inconclusive', reason, test: undefined };
   return runs.length === 1
@@ -333,7 +341,7 @@ const floorOf = (scenario: Scenario, first: KeptRun, metrics: Metrics): number =
   Math.max(
     FLOOR.seeds,
     Math.round(1 / shareOfFloor(operationsOf(metrics), RUN_OVERHEAD + workOf(scenario, first))),
-    seedsFor(choicesIn(scenario, metrics)),
+    seedsFor(Math.max(choicesIn(scenario, metrics), first.episodes?.choices ?? 0)),
   );
 
 /** Applies the stopping rule at a checkpoint. */

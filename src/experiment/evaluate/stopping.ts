@@ -92,7 +92,7 @@ function settledVerdict(
   const isStrong = verdict === verdictOf(found, earlyStandardOf(standard));
   if (isStrong && runs >= SEEDS.min) return verdict;
   if (!isStrong && !(isBrief && runs >= SEEDS.min)) return undefined;
-  const { unit, bound } = boundedBy(withoutWindow(expectation))!;
+  const { unit, bound } = found.metric ?? boundedBy(withoutWindow(expectation))!;
   const sizes = [found.value!, bound].map((each) => (unit === 'ratio' && bound > 0.5 ? 1 - each : each));
   return Math.max(...sizes) >= CLEAR_FACTOR * Math.min(...sizes) ? verdict : undefined;
 }

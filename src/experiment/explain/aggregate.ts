@@ -29,6 +29,7 @@ import { type Expectation, isMetric, withoutWindow } from '../../scenario/expect
 import type { Dataset, Scenario } from '../../scenario/scenario.js';
 import { isSampled } from '../../sim/world/part-measures.js';
 import { assumedIn } from '../evaluate/assumed.js';
+import { errorBudgetsOf } from '../evaluate/error-budget.js';
 import { createEvaluator, type KeptRun } from '../evaluate/evaluator.js';
 import { trackSizes } from '../evaluate/group-sizes.js';
 import { meterRows } from '../evaluate/meter-rows.js';
@@ -256,6 +257,7 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
     ...assumedIn(scenario, runs),
     ...(traffic !== undefined && { traffic }),
     ...(widened && { uncertainty: widened.uncertainty }),
+    ...(runs[0]!.episodes && { errorBudgets: errorBudgetsOf(scenario, runs) }),
     ...sizes.fields(),
     ...podFieldsOf(runs, mostInformative(scenario.expect, expectations, runs).seed),
     ...extensionOf(scenario, runs),

@@ -48,7 +48,17 @@ export function detailOf(scenario: Scenario, record: RunRecord, options: DetailO
     (each) => !times.some(({ path }) => each.startsWith(`${path}=`)),
   );
   const settings = [...others, ...times.map(settingText)];
-  const replay = result.notRepeated ? undefined : runCommand(file, record.seed, 1, { ...flags, settings });
+  // The steady state does not show why an error budget is exceeded, but the most costly episode does.
+  const [episode] =
+    result.errorBudgets?.find((each) =>
+      result.expectations.some(({ text, verdict }) => text === each.expectation && verdict === 'fail'),
+    )?.causes ?? [];
+  const shown = episode
+    ? [...settings.filter((each) => !/^(faults|duration)\b/.test(each)), ...episode.settings]
+    : settings;
+  const replay = result.notRepeated
+    ? undefined
+    : runCommand(file, episode?.seed ?? record.seed, 1, { ...flags, settings: shown });
   // A fixed number of runs would not reproduce the intervals on which the runs stopped.
   const isSequential = result.expectations.some(({ metric }) => metric?.isSequential);
   const { failure, failing, violated } = evidenceOf(scenario, record, {

@@ -67,7 +67,10 @@ export function requiredCuts(scenario: Scenario): Instant[] {
   ]
     .flat()
     .flatMap(({ from, to }) => [from, to])
-    .concat(clients.map(({ until }) => until));
+    .concat(
+      clients.map(({ until }) => until),
+      timing?.cuts ?? [],
+    );
 }
 
 /** The cells that a run records. They also serve every longer run, and go on while the run waits for its last operations. */

@@ -205,6 +205,11 @@ export class Run {
     );
   }
 
+  /** Ends the faults before their time. The run then no longer follows its scenario, so it must not be kept open. */
+  endFaults(): void {
+    this.parts.faults.endAll();
+  }
+
   /** Runs to the duration of the scenario, and then until the work of that time has ended. */
   private advance(stated: Scenario, options: SimulateOptions): void {
     const { world, driver, parts, shown } = this;

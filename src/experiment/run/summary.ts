@@ -20,6 +20,7 @@ import { datasetsIn } from '../../scenario/family.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { type Effects, effectsOf } from './acted.js';
 import { disturbedBounds } from './disturbed-bounds.js';
+import type { Episodes } from './episodes.js';
 import type { Impact } from './impact.js';
 import { recoveryOf } from './outage.js';
 import { endOfPlans } from './plans.js';
@@ -59,6 +60,7 @@ export interface RunSummary
   /** The same run, measured only from the first fault until the recovery. */
   readonly duringOutage?: RunSummary;
   readonly impact?: Impact;
+  readonly episodes?: Episodes;
   /** What each entry of the scenario's `unstated` did. */
   readonly effects?: readonly Effects[] | undefined;
   /** The data that the datasets of model families collected from the run, by dataset name. */

@@ -150,7 +150,12 @@ export function laterPeriod(scenario: Scenario, end: Instant): Scenario {
   );
   const times = { warmUp: Math.max(scenario.warmUp, end - laterLength(scenario)), duration: end };
   return checking(
-    withTimes(scenario, times, { isLater: true, isChosen: undefined, outage: undefined }),
+    withTimes(scenario, times, {
+      isLater: true,
+      isChosen: undefined,
+      outage: undefined,
+      recurring: undefined,
+    }),
     expect,
   );
 }

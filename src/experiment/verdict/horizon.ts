@@ -74,6 +74,12 @@ export const hasOpenWarmUp = ({ timing }: Scenario): boolean => timing?.open.inc
 
 /** Returns the scenario with all its times fixed. */
 export function* chooseTimes(stated: Scenario, models: Models): Procedure<Scenario> {
+  if (stated.timing?.recurring && hasOpenTimes(stated)) {
+    // Pilot runs need no episodes.
+    const { recurring, ...timing } = stated.timing;
+    const steady = yield* chooseTimes({ ...stated, timing }, models);
+    return { ...steady, timing: { ...steady.timing!, recurring } };
+  }
   if (!hasOpenTimes(stated))
     return hasOpenWarmUp(stated)
       ? withTimes(stated, { warmUp: yield* warmUpWithin(stated, models) })

@@ -20,12 +20,12 @@ export function withTiming(
   read: Scenario,
   root: Node,
   models: Models,
-  options: Pick<Timing, 'isContinued' | 'effort'>,
+  options: Pick<Timing, 'isContinued' | 'effort' | 'recurring'>,
 ): Scenario {
   const isStated = (path: string) => [nodeIn(root, path)].some((node) => node !== undefined && !isNull(node));
   const { warmUp, warmUpBy } = read;
-  const hasDuration = isStated('duration');
-  const lacksAt = read.faults.length > 0 && !isStated('faults.0.at');
+  const hasDuration = isStated('duration') && !options.recurring;
+  const lacksAt = read.faults.length > 0 && !isStated('faults.0.at') && !options.recurring;
   const plans = read.nodes.flatMap(({ name, model, params }) => {
     const plan = followsPlan.of(models.get(model))?.(params);
     return plan ? { ...plan, group: name } : [];

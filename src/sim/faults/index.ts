@@ -38,11 +38,6 @@ export interface Fault extends FaultTiming {
   readonly text: string;
   readonly action: FaultAction;
   /**
-   * The mean time between occurrences of the fault in ns. Set only if that time is too long for the fault to repeat
-   * within a run.
-   */
-  readonly every?: number;
-  /**
    * The number of identical faults earlier in the original plan. It is part of the name of the fault's random stream,
    * which therefore stays the same when other faults are removed.
    */
@@ -57,13 +52,11 @@ export interface Fault extends FaultTiming {
 export const FAULTS_MAX = 10_000;
 
 /** The occurrences of an entry of the file in a run that ends at `end`. There is at most one more than `FAULTS_MAX`. */
-export function occurrencesOf(entry: Omit<Fault, 'text'>, end: number): Fault[] {
-  const named = (fault: Omit<Fault, 'text'>) => ({ ...fault, text: faultText(fault) });
-  const { every: _, ...fault } = entry;
+export function occurrencesOf(fault: Omit<Fault, 'text'>, end: number): Fault[] {
+  const named = (each: Omit<Fault, 'text'>) => ({ ...each, text: faultText(each) });
   const { at, repeats } = fault;
-  if (repeats === undefined) return [named(entry)];
+  if (repeats === undefined) return [named(fault)];
   const { every, until } = repeats;
-  if (every > end) return [named({ ...fault, every })];
   const length = Math.max(1, Math.min(FAULTS_MAX + 1, Math.ceil((Math.min(end, until) - at) / every)));
   return Array.from({ length }, (_, index) =>
     named({ ...fault, at: at + Math.round(index * every), repeats: { every, until, index } }),
@@ -130,6 +123,12 @@ export function printAction(action: FaultAction): Readonly<Record<string, Json |
 
 /** The fault as one line: `crash db/1 (disk: lose) at 10s for 2s`. A bare text has no brackets. */
 export function faultText({ at, duration, action }: Omit<Fault, 'text'>, isBare = false): string {
+  const lasts = duration === undefined ? '' : ` for ${durationNotation(duration)}`;
+  return `${actionText(action, isBare)} at ${durationNotation(at)}${lasts}`;
+}
+
+/** The same without the times. */
+export function actionText(action: FaultAction, isBare = false): string {
   const printed = printAction(action);
   const keys = filtered(Object.keys(printed), (key) => printed[key] !== undefined);
   const kind = keys.shift()!;
@@ -138,8 +137,7 @@ export function faultText({ at, duration, action }: Omit<Fault, 'text'>, isBare 
     printed[key] === true && key !== 'checksum' ? key : `${key}: ${shown(printed[key]!)}`,
   );
   const details = isBy ? ` by ${printed.by}` : isBare || keys.length === 0 ? '' : ` (${options.join(', ')})`;
-  const lasts = duration === undefined ? '' : ` for ${durationNotation(duration)}`;
-  return `${kind} ${shown(printed[kind]!)}${details} at ${durationNotation(at)}${lasts}`;
+  return `${kind} ${shown(printed[kind]!)}${details}`;
 }
 
 function shown(value: Json): string {

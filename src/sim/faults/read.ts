@@ -4,6 +4,7 @@ import { SECOND } from '../../kernel/time.js';
 import type { Node } from '../../language/document.js';
 import { field } from '../../language/field.js';
 import { withKeyword } from '../../language/keyword.js';
+import type { Outside } from '../../language/outside.js';
 import { durationNotation } from '../../language/quantity-format.js';
 import type { ParseContext } from '../../language/section.js';
 import { type Fields, itemsOf, join, readFields, received, type Section } from '../../language/section.js';
@@ -18,8 +19,11 @@ import {
   type Fault,
   type FaultAction,
   faultsWith,
+  isInstant,
   occurrencesOf,
 } from './index.js';
+import type { RecurringFault } from './recurring.js';
+import { rateFields } from './recurring.js';
 
 const EXAMPLE = '- { at: 10s, for: 10s, partition: halves(db) }';
 
@@ -28,17 +32,26 @@ export function readFaults(
   node: Node | undefined,
   groups: Groups,
   duration: number | undefined,
-): readonly Fault[] {
+): { readonly faults: readonly Fault[]; readonly recurring: readonly RecurringFault[] } {
   const keywords = faultsWith(context.keywords.fault);
   const faults: Fault[] = [];
+  const recurring: RecurringFault[] = [];
   const items = itemsOf(context, node, 'faults', EXAMPLE);
   for (const [index, item] of items.entries()) {
     const path = join('faults', index);
     const keyword = keywordIn(context, item, path, keywords);
     if (keyword === undefined) continue;
-    const fields = { ...keyword.fields(context), ...timeFields(keyword) };
+    const fields = { ...keyword.fields(context), ...timeFields(keyword, context) };
     const section: Section<Fields> = readFields(context, item, path, fields, item.offset);
     const read: Reading = { context, section, groups, path, item };
+    if (
+      section.node('mttr') !== undefined ||
+      (items.some(hasRate) &&
+        (hasRate(item) || !isFromStart(item) || section.node('for') || section.node('every')))
+    ) {
+      recurring.push(...readRecurring(read, keyword));
+      continue;
+    }
     const times = readTimes(read, duration, index === 0 && items.slice(1).every(isFromStart));
     const action = readAction(read, keyword);
     if (times === undefined || action === undefined) continue;
@@ -51,12 +64,51 @@ export function readFaults(
           received: 'more',
           hint: 'increase "every", or stop the repetitions with "until"',
         });
-        return faults;
+        return { faults, recurring };
       }
       faults.push(fault);
     }
   }
-  return faults;
+  return { faults, recurring };
+}
+
+export const hasRate = (item: Node): boolean =>
+  item.kind === 'map' && item.entries.some(({ key }) => key === 'mtbf');
+
+/** Returns nothing if the entry is invalid. */
+function readRecurring(read: Reading, keyword: AnyFault): RecurringFault[] {
+  const { context, section, path, item } = read;
+  const report = (key: string, expected: string, hint: string) => {
+    const node = section.node(key);
+    context.report(node ?? item, join(path, key), {
+      expected,
+      received: node ? received(node) : 'nothing',
+      hint,
+    });
+    return [];
+  };
+  const action = readAction(read, keyword);
+  const timed = Object.keys(lasting).find((key) => section.node(key) !== undefined);
+  if (section.node('mtbf') === undefined)
+    return report(
+      'mtbf',
+      'a mean time between failures, such as 30d',
+      'the faults of a file have either rates (mtbf and mttr) or times (at and for), and Foretell assumes no rate',
+    );
+  if (timed !== undefined)
+    return report(
+      timed,
+      `no "${timed}" beside mtbf`,
+      'this fault begins at random times; for a fixed length, write mttr: constant(10min)',
+    );
+  if (action !== undefined && !isInstant(action) && section.node('mttr') === undefined)
+    return report(
+      'mttr',
+      'a mean time to repair, such as 10min',
+      'state how long it takes until the failed part is back',
+    );
+  const { mtbf, mttr = { kind: 'constant', value: 0 } } = section.values as Partial<RecurringFault>;
+  return action && mtbf ? [{ action, mtbf, mttr }] : [];
 }
 
 /** Faults that begin with the run, such as those of `--surviving`, leave the time of the first one free. */
@@ -83,15 +135,18 @@ const every = field({
   is: 'time',
   positive: true,
   about:
-    'The interval at which the fault repeats, up to `until` or the end of the run. If the interval is longer than the run (such as 90d, 2w or 1y), the fault happens once and the report states its cost in minutes per year.',
+    'The interval at which the fault repeats, up to `until` or the end of the run. For rare faults and their cost per month or year, use `mtbf`.',
 }).optional();
 const until = field({ is: 'duration', about: 'When the fault stops repeating.' }).optional();
 
 const lasting = { at, for: duration, every, until, pinned };
 const instant = { at, every, until, pinned };
 
-/** The fields `at`, `for`, `every`, `until` and `pinned`; instant faults have no `for`. */
-export const timeFields = (keyword: AnyFault): Fields => (keyword.instant ? instant : lasting);
+/** The fields that say when a fault happens. Instant faults have neither `for` nor `mttr`. */
+export function timeFields(keyword: AnyFault, outside: Outside): Fields {
+  const { mtbf, mttr } = rateFields(outside.readFile, outside.keywords);
+  return keyword.instant ? { ...instant, mtbf } : { ...lasting, mtbf, mttr };
+}
 
 interface Reading {
   readonly context: ParseContext;
@@ -132,7 +187,7 @@ function keywordIn(
       'write each fault as a separate list entry',
     );
   if (kind !== undefined) return keywords.find(({ name }) => name === kind);
-  const known = new Set(['at', 'for', 'every', 'until', 'pinned']);
+  const known = new Set(['at', 'for', 'every', 'until', 'pinned', 'mtbf', 'mttr']);
   const unknown = item.entries.find((entry) => !known.has(entry.key) && nearest(entry.key, names));
   const meant = unknown === undefined ? undefined : nearest(unknown.key, names);
   context.reportAt(

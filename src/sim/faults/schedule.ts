@@ -49,6 +49,8 @@ export interface FaultPlan {
   /** Whether these are the faults of the plan with further repetitions, none of which is due yet. */
   canExtend(faults: readonly Fault[]): boolean;
   extend(faults: readonly Fault[]): void;
+  /** Ends all faults now that have a duration. */
+  endAll(): void;
   /** Whether any fault was in effect at some time from `from` until now. */
   activeSince(from: Instant): boolean;
 }
@@ -65,12 +67,14 @@ export function scheduleFaults(world: World, faults: readonly Fault[]): FaultPla
     const planned = plannedAt(i, k);
     planned.active?.end();
     if (planned.endedAt !== undefined) return;
-    ends(world, planned);
+    if (planned.active === undefined) planned.endedAt = kernel.now;
+    else ends(world, planned);
     markFault(world, planned, 'end');
   });
   const tryToBegin = (i: number, k: number): void => {
     const planned = plannedAt(i, k);
     const { duration, at } = planned.fault;
+    if (planned.endedAt !== undefined) return;
     if (starts(world, planned, admin)) {
       begun.push(planned);
       for (const each of begun) if (each.endedAt === undefined && each.active!.isOver?.()) ends(world, each);
@@ -100,6 +104,11 @@ export function scheduleFaults(world: World, faults: readonly Fault[]): FaultPla
   extend(faults);
   return {
     extend,
+    endAll() {
+      for (const [i, { occurrences }] of entries.entries())
+        for (const [k, { fault }] of occurrences.entries())
+          if (fault.duration !== undefined) kernel.schedule(kernel.now, end, i, k, undefined);
+    },
     canExtend(all) {
       const known = placesOf(all).map(([i, k]) => entries[i]?.occurrences[k]?.fault);
       return (

@@ -6,6 +6,7 @@ import type { MetricResult, Row } from '../../../analysis/results/result.js';
 import { CONFIDENCE, type Interval } from '../../../analysis/stats/interval.js';
 import { type ShareSample, shareInterval } from '../../../analysis/stats/share-interval.js';
 import type { Verdict } from '../../../analysis/verdict.js';
+import type { Duration } from '../../../kernel/time.js';
 import { type Compared, holds } from '../../../scenario/expectations/holds.js';
 import type { BoundedMetric } from '../../../scenario/expectations/keyword.js';
 
@@ -52,6 +53,10 @@ export interface Finding {
   readonly qualifiers?: Pick<Row, 'missing' | 'at_least_ms' | 'succeeded'>;
   /** Whether the runs are too short for a steady state, so that `interval` is only a rough range. */
   readonly isRough?: boolean;
+  /** Replaces the metric of the expectation, for an objective over the period of recurring faults. */
+  readonly metric?: BoundedMetric;
+  /** The time of full outage that would fail as many operations. */
+  readonly outage?: Duration;
   readonly period?: MetricResult['period'];
 }
 

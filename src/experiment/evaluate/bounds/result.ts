@@ -107,7 +107,7 @@ function whyOpen(
   runs: number,
   { standard, steady }: Circumstances,
 ): ExpectationReason {
-  const { bound, unit } = boundedBy(expectation)!;
+  const { bound, unit } = found.metric ?? boundedBy(expectation)!;
   const { value = Infinity, interval, sample } = found;
   const { scale } = UNITS[unit];
   if (found.isRough && interval)
@@ -162,11 +162,13 @@ function metricResultOf(
   bySeed: readonly SeedEvaluation[],
   { statistics }: Circumstances,
 ): MetricResult {
-  const metric = boundedBy(expectation)!;
+  const metric = found.metric ?? boundedBy(expectation)!;
   const { name, bound, isMaximum, chart } = metric;
   const { unit, scale } = UNITS[metric.unit];
   const shared =
-    expectation.kind === 'bound' && !isMaximum ? standardKey(expectation, found, statistics) : undefined;
+    expectation.kind === 'bound' && !isMaximum && !found.metric
+      ? standardKey(expectation, found, statistics)
+      : undefined;
   const window = expectation.kind === 'in every' && commonWindow(metric, bySeed);
   return {
     name,
@@ -178,6 +180,8 @@ function metricResultOf(
     ...(found.isLowerBound && { isLowerBound: true }),
     ...(found.resource && { resource: found.resource }),
     ...(chart && { chart }),
+    ...(found.metric && { isOfPeriod: true }),
+    ...(found.outage && { outage_s: found.outage / SECOND }),
     ...(found.period && { period: found.period }),
     ...estimateIn(metric, found, finiteValuesOf(bySeed)),
     ...(found.isRough && { isRough: true }),

@@ -139,11 +139,17 @@ export function cluesOf({ scenario, models }: LoadedScenario, { result, detail }
       reasons.some(({ kind }) => kind === 'violation') ||
       // A property that had nothing to check shows a lack of progress, and no violation.
       failed.some((i) => isSafety(scenario.expect[i]!) && expectations[i]!.checked > 0),
-    faulted: needed.length > 0 ? hit : undefined,
+    faulted: needed.length > 0 ? hit : costlyGroups(result),
     // Other scenarios are traced only on request, which must not change the advice.
     system: isSystem(scenario, models) ? system : undefined,
   };
 }
+
+/** The groups whose recurring faults cost at least a third as much as the worst. */
+const costlyGroups = ({ errorBudgets }: Result): readonly string[] | undefined =>
+  errorBudgets?.flatMap(({ causes }) =>
+    causes.flatMap(({ minutes, groups }) => (3 * minutes.value >= causes[0]!.minutes.value ? groups : [])),
+  );
 
 /** A race drops a variant once it has twice the bad operations that a bound allows, and a third of those of the failure. */
 const LOSER = { factor: 2, shareOfFailure: 1 / 3 };

@@ -1,10 +1,13 @@
 /** The probability that enough nodes are up to serve the requests of a client group. */
+
 import type { EstimateResult } from '../../../analysis/results/estimate.js';
 import { numbersFrom, sumOf } from '../../../kernel/collect.js';
 import { exp, log } from '../../../kernel/math.js';
 import type { Selector } from '../../../language/selectors/selector.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Fault } from '../../../sim/faults/index.js';
+import { selectorsOf } from '../../../sim/faults/index.js';
+import type { RecurringFault } from '../../../sim/faults/recurring.js';
+import { downShareOf } from '../../../sim/faults/recurring.js';
 import { CORES } from '../../../sim/pods/resources.js';
 import { fewestNodes, type Member } from './groups.js';
 import { covers, touches } from './network.js';
@@ -39,7 +42,7 @@ export function availabilityOf(
   );
   const parts = needs.map((need): Part => {
     const group = system.member(need.group);
-    const part = partOf(need, group, scenario.faults, assumed.nodeAvailability);
+    const part = partOf(need, group, scenario.timing?.recurring?.faults ?? [], assumed.nodeAvailability);
     if (limitsOf(need).some(({ utilisation }) => utilisation > SLACK))
       return { ...part, capacity: 'exceeded' };
     const isUnstated = isOpen && reliesOnUnlimitedCores(need, group, limitsOf(need), system);
@@ -78,26 +81,31 @@ function reliesOnUnlimitedCores(
   return atBusiest(work, need.nodes) > SLACK * Math.max(1, atBusiest(work, need.of));
 }
 
-/** For a rare, recurring fault: the nodes that it stops, and the share of the time that they are down. */
-export function downtimeOf({ action, every, duration }: Fault): { of: Selector; share: number } | undefined {
-  if (every === undefined || duration === undefined || (action.kind !== 'crash' && action.kind !== 'pause'))
-    return undefined;
-  return { of: (action as { readonly nodes: Selector }).nodes, share: Math.min(1, duration / every) };
+/** The nodes that a recurring fault stops, and the share of the time for which each node or set is down. */
+export function downtimeOf(fault: RecurringFault): { of: Selector; share: number }[] {
+  const split = (of: Selector): Selector[] => (of.kind === 'union' ? of.of.flatMap(split) : [of]);
+  return ['crash', 'outage', 'pause'].includes(fault.action.kind)
+    ? selectorsOf(fault.action)
+        .flatMap(split)
+        .map((of) => ({ of, share: downShareOf(fault) }))
+    : [];
 }
 
 /** `assumed` is the availability of a node that no recurring fault hits. */
-function partOf(need: Need, group: Member, faults: readonly Fault[], assumed: number) {
-  const hits = faults.flatMap((fault) => downtimeOf(fault) ?? []).filter(({ of }) => touches(of, group));
+function partOf(need: Need, group: Member, faults: readonly RecurringFault[], assumed: number) {
+  const hits = faults.flatMap(downtimeOf).filter(({ of }) => touches(of, group));
   const running = fewestNodes(group);
-  const together = sumOf(hits, ({ of, share }) => (covers(of, group) ? share : 0));
+  const isOfEach = ({ kind }: Selector) => kind === 'group' || kind === 'all';
+  const isOfAll = (of: Selector) => !isOfEach(of) && covers(of, group);
+  const together = sumOf(hits, ({ of, share }) => (isOfAll(of) ? share : 0));
   // A fault of a role, such as the primary, always hits the node that a request needs.
   const nodesHit = (of: Selector) =>
-    of.kind === 'role' && need.of === 1
+    isOfEach(of) || (of.kind === 'role' && need.of === 1)
       ? running
       : of.kind === 'random'
         ? Math.max(of.count, (of.share ?? 0) * running)
         : 1;
-  const alone = sumOf(hits, ({ of, share }) => (covers(of, group) ? 0 : (share * nodesHit(of)) / running));
+  const alone = sumOf(hits, ({ of, share }) => (isOfAll(of) ? 0 : (share * nodesHit(of)) / running));
   const down = hits.length === 0 ? 1 - assumed : Math.min(1, alone);
   const up = Math.max(0, 1 - together);
   return {

@@ -169,7 +169,7 @@ function headroomOf({ utilisation, causedBy }: Loaded, isGrowing: (source: Sourc
 }
 
 function ignoredIn(
-  { faults, network, clients }: Scenario,
+  { faults, timing, network, clients }: Scenario,
   system: System,
   groups: EstimateResult['groups'],
 ): string[] {
@@ -192,7 +192,10 @@ function ignoredIn(
     if ('keyword' in arrivals) system.ignore('custom arrivals', name, 'all');
     if (transactions !== undefined) system.ignore('conflicts between transactions', name);
   }
-  const others = faults.filter((fault) => downtimeOf(fault) === undefined);
+  const others = [
+    ...faults,
+    ...(timing?.recurring?.faults.filter((each) => downtimeOf(each).length === 0) ?? []),
+  ];
   return [
     'queueing delay',
     'bursts',

@@ -72,7 +72,7 @@ export function settingsFor({ fault }: Mode, length: Duration, scenario: Scenari
   const isSame = objectives.join() === scenario.expect.map(({ text }) => text).join();
   return [
     { path: 'faults', value: `[${faultOf(fault, length)}]` },
-    ...(hasOpenTimes(scenario) ? [] : [{ path: 'duration', value: 'null' }]),
+    ...(hasOpenTimes(scenario) && !scenario.timing?.recurring ? [] : [{ path: 'duration', value: 'null' }]),
     ...(isSame ? [] : [{ path: 'expect', value: JSON.stringify(objectives) }]),
   ];
 }

@@ -84,7 +84,7 @@ export async function runFile(
     onFailure: (ran) => output.show(versionOf(ran), isViolation(ran.report) ? 'verdict' : 'answer'),
     onStudy(ran, study) {
       if (study === 'remedies') markVerdictFinal();
-      return study === 'yearly loss' ? output.show(versionOf(ran)) : output.write(versionOf(ran));
+      return output.write(versionOf(ran));
     },
     onRemedy: (ran) => output.show(versionOf(ran)),
   };

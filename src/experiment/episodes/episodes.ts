@@ -1,0 +1,129 @@
+/** Adds the episodes of the recurring faults to the run of a seed. That run is the steady state, at the peak load. */
+
+import type { Evaluation } from '../../analysis/check/evaluation.js';
+import { measuredPeriod } from '../../analysis/record/grid.js';
+import type { RunRecord } from '../../analysis/run-record.js';
+import { numbersFrom, sumOf } from '../../kernel/collect.js';
+import { createStreams } from '../../kernel/random.js';
+import { SECOND } from '../../kernel/time.js';
+import { DAY, dailyRate } from '../../language/arrivals/daily.js';
+import { printArrivals } from '../../language/arrivals/index.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
+import { indicatorsOf } from '../../scenario/recurring.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Setting } from '../../scenario/settings.js';
+import { withTimes } from '../../scenario/timing.js';
+import { evaluateOverPeriod } from '../evaluate/error-budget.js';
+import type { Episodes } from '../run/episodes.js';
+import type { RunOptions } from '../run/job.js';
+import { type Models, simulate } from '../run/simulate.js';
+import type { RunSummary } from '../run/summary.js';
+import { runCombinations } from './combinations.js';
+import { badIn, periodsBetween, shareOfCounts } from './stage.js';
+
+export function withEpisodes(
+  summary: RunSummary,
+  scenario: Scenario,
+  models: Models,
+  record: RunRecord,
+  common: RunOptions,
+): RunSummary {
+  const indicators = indicatorsOf(scenario);
+  if (indicators.length === 0 || record.stopped !== undefined || record.violations.length > 0) return summary;
+  const options = { ...common, seed: record.seed, histories: 'needed', isShown: false } as const;
+  const loads = loadsOfDay(scenario, record.seed);
+  const all = loads.map(({ clients, ...level }) => {
+    const plain = {
+      ...scenario,
+      clients,
+      expect: [],
+      observe: [],
+      report: [],
+      unstated: [],
+      stopsIfHopeless: false as const,
+    };
+    const steady = withTimes(plain, {}, { recurring: undefined, isChosen: undefined });
+    const own = clients === scenario.clients ? record : simulate(steady, models, options).record;
+    const counts = indicators.map((each) => badIn(own.timeSeries, each, measuredPeriod(scenario)));
+    const rates = counts.map(({ count }) => count / (scenario.duration - scenario.warmUp));
+    const calm = { scenario: steady, models, options, indicators, rates, usual: counts.map(shareOfCounts) };
+    const found = runCombinations(calm, scenario.timing!.recurring!, 1 / loads.length);
+    return { ...level, ...found, counts, events: found.events + (own === record ? 0 : own.events) };
+  });
+  const episodes: Episodes = {
+    steady: indicators.map((_, i) => ({
+      share: sumOf(all, ({ weight, counts }) => weight * shareOfCounts(counts[i]!)),
+      operations: all[0]!.counts[i]!.count,
+    })),
+    parts: all[0]!.parts,
+    episodes: all.flatMap(({ weight, time, episodes: own, settings }) =>
+      own.map((each) => ({
+        ...each,
+        rate: time * each.rate,
+        load: weight / time,
+        unsettled: weight * each.unsettled,
+        settings: [...each.settings, ...settings],
+      })),
+    ),
+    leftOut: sumOf(all, ({ weight, leftOut }) => weight * leftOut),
+    choices: Math.max(...all.map(({ choices }) => choices)),
+  };
+  const overPeriod = (expectations: readonly Expectation[], own: readonly Evaluation[]) =>
+    expectations.map(
+      (each, i) => evaluateOverPeriod(each, scenario, { seed: record.seed, episodes }) ?? own[i]!,
+    );
+  return {
+    ...summary,
+    episodes,
+    events: summary.events + sumOf(all, ({ events }) => events),
+    evaluations: overPeriod(scenario.expect, summary.evaluations),
+    informational: overPeriod(scenario.observe, summary.informational),
+  };
+}
+
+/** A constant load that stands for this share of the time, and this `weight` among all operations. */
+interface LoadOfDay extends Pick<Scenario, 'clients'> {
+  readonly time: number;
+  readonly weight: number;
+  readonly settings: readonly Setting[];
+}
+
+/** The minutes of a day, ordered by falling load, are cut here. Every seed thus tests the two busiest hours. */
+const STRATA = [0, 120, 600, 1440];
+
+/** Draws one minute of each stratum, in proportion to its operations. */
+function loadsOfDay({ clients, timing }: Scenario, seed: string): LoadOfDay[] {
+  const { daily } = timing!.recurring!;
+  if (daily.length === 0) return [{ clients, time: 1, weight: 1, settings: [] }];
+  const uniform = createStreams(seed).named('episodes/time of day');
+  const minutes = numbersFrom(0, STRATA.at(-1)!)
+    .map((minute) =>
+      daily.map(({ arrivals }) => dailyRate({ ...arrivals, day: DAY, start: 0 }, minute * 60 * SECOND)),
+    )
+    .sort((a, b) => sumOf(b) - sumOf(a));
+  return periodsBetween(STRATA).flatMap(({ from, to }) => {
+    const own = minutes.slice(from, to);
+    const total = sumOf(own.flat());
+    let rest = uniform() * total;
+    const rates = own.find((each) => {
+      rest -= sumOf(each);
+      return rest < 0;
+    });
+    if (rates === undefined) return [];
+    const arrivals = new Map(
+      daily.map(({ group }, i) => [
+        group,
+        { kind: 'poisson', rate: Number(rates[i]!.toPrecision(4)) } as const,
+      ]),
+    );
+    return {
+      clients: clients.map((group) => ({ ...group, arrivals: arrivals.get(group.name) ?? group.arrivals })),
+      time: own.length / minutes.length,
+      weight: total / sumOf(minutes.flat()),
+      settings: Array.from(arrivals, ([group, each]) => ({
+        path: `clients.${group}.arrivals`,
+        value: printArrivals(each),
+      })),
+    };
+  });
+}
