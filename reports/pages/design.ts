@@ -3,12 +3,14 @@
 import { formatCount } from '../../src/analysis/format.js';
 import type { Assumption } from '../../src/analysis/results/assumption.js';
 import type { DesignResult } from '../../src/analysis/results/design.js';
+import { budgetText, periodNoun } from '../../src/analysis/results/error-budget.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import { type TrialResult, triggerText } from '../../src/analysis/results/stability.js';
 import { greatest, groupedBy } from '../../src/kernel/collect.js';
 import { formatRatio } from '../../src/kernel/format.js';
 import { firstFew, listed } from '../../src/kernel/text.js';
 import { remedyText } from '../advice-text.js';
+import { leadBudget, minutesText } from '../charts/error-budget.js';
 import { failureAbove, loadText } from '../charts/limit-text.js';
 import { distantFailureOf } from '../charts/sizing.js';
 import { evidenceText, roughTime } from '../charts/stability-text.js';
@@ -19,6 +21,7 @@ import { assumedInWords } from './assumed.js';
 import { assumptionBlocks } from './assumptions.js';
 import { costRemarks } from './cost.js';
 import type { Chapter } from './document.js';
+import { neverRecoversTexts } from './error-budget.js';
 import {
   estimateCell,
   failureFindings,
@@ -110,6 +113,7 @@ export function designChapters(design: DesignResult, { charts, assumptions }: De
         ...(isTooShort ? [note('The stated duration is too short for a chart of the percentiles.')] : []),
       ],
     },
+    { heading: 'Error budget', blocks: chart('error-budget') },
     { heading: 'Failure modes', blocks: failureModes.length === 0 ? [] : failureBlocks(design) },
     { heading: 'Assumptions that matter', blocks: [{ kind: 'list', texts: mainAssumptions(design) }] },
     {
@@ -194,9 +198,23 @@ const summaryOf = (design: DesignResult): Remark[] => [
   remark('Verdict', verdictText(design)),
   remark('Headroom', headroomText(design)),
   remark('Bottleneck', bottleneckText(design)),
+  ...ninesOf(design.run),
   remark('Worst failure', worstFailureText(design)),
   costRemarks(design.run)[0] ?? remark('Cost', 'Unknown, because the design states no prices'),
 ];
+
+function ninesOf(run: DesignResult['run']): Remark[] {
+  const budget = leadBudget(run);
+  if (budget === undefined) return [];
+  const [cause] = budget.causes.filter(({ minutes }) => minutes.value > 0);
+  const sentences = [
+    `At the stated failure rates, the ${budget.name} is ${budgetText(budget)}.`,
+    cause &&
+      `The largest cause is ${cause.name}, with ${minutesText(cause.minutes.value)} minutes per ${periodNoun(budget.period_s)}.`,
+    ...neverRecoversTexts(run),
+  ];
+  return [remark('Availability', sentences.filter(Boolean).join(' '))];
+}
 
 function verdictText(design: DesignResult): string {
   const {

@@ -185,6 +185,7 @@ export async function renderDesign(
       data,
       'latency-percentiles',
       'measures',
+      'error-budget',
       'dashboard',
     )),
   ];

@@ -34,6 +34,6 @@ test.each([
 ])('a fault every %s is read and printed', (every, days) => {
   const faults = `faults: [{ at: 1s, crash: db, every: ${every} }]`;
   const scenario = parsed(`${printScenario({ ...base, faults: [], expect: [] }, models)}\n${faults}`);
-  expect(scenario.faults[0]!.every).toBe(days * 86_400e9);
+  expect(scenario.faults[0]!.repeats!.every).toBe(days * 86_400e9);
   expect(valuesOf(parsed(printScenario(scenario, models)))).toEqual(valuesOf(scenario));
 });

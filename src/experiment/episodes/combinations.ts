@@ -20,7 +20,8 @@ import type { Indicator } from '../../scenario/recurring.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { Recurring } from '../../scenario/stated-times.js';
-import { isInstant, printAction } from '../../sim/faults/index.js';
+import { DURATION_MAX } from '../../scenario/timing.js';
+import { isInstant, occurrencesOf, printAction } from '../../sim/faults/index.js';
 import type { RecurringFault } from '../../sim/faults/recurring.js';
 import { downShareOf } from '../../sim/faults/recurring.js';
 import type { World } from '../../sim/world/world.js';
@@ -62,7 +63,7 @@ export function runCombinations(calm: Calm, recurring: Recurring, allowance: num
   const { faults, period } = recurring;
   const { scenario, indicators, usual } = calm;
   const inspect = (world: World) => faults.map(({ action }) => partsIn(world, action));
-  const root = intact(calm, inspect);
+  const root = intact(calm, faults, inspect);
   const parts = root.parts.map(({ length }) => length);
   const open = branchesOf(root, faults, parts);
   const episodes: Episode[] = [];
@@ -94,9 +95,17 @@ export function runCombinations(calm: Calm, recurring: Recurring, allowance: num
 
 type Inspect = EpisodePlan<State['parts']>['inspect'];
 
-const intact = ({ scenario, models, options, usual }: Calm, inspect: Inspect): State =>
+const intact = (
+  { scenario, models, options, usual }: Calm,
+  recurring: readonly RecurringFault[],
+  inspect: Inspect,
+): State =>
   withFallback(options, (own) => {
-    const { driver, world } = new Run(scenario, models, own);
+    // The compiled tier keeps the roles only of groups that a fault names.
+    const dormant = recurring.flatMap(({ action }) =>
+      occurrencesOf({ at: Number(DURATION_MAX), duration: undefined, action }, 0),
+    );
+    const { driver, world } = new Run({ ...scenario, faults: [...scenario.faults, ...dormant] }, models, own);
     const settledAt = Math.max(SECOND, scenario.warmUp);
     driver.runTo(settledAt);
     return {
@@ -176,13 +185,18 @@ function follow(branch: Branch, calm: Calm, { faults, period }: Recurring, inspe
     violated: violation && `${violation.rule} of ${violation.group}`,
     settings: replaySettings(calm.scenario, plan.faults, repairedAt, end),
   };
+  const isHit = ({ groups }: Part) => groups.some((group) => part.groups.includes(group));
+  const parts = state.parts.map((own, i) => [
+    ...own.filter((each) => !isHit(each)),
+    ...inspected[i]!.filter(isHit),
+  ]);
   const isFinal =
     record.stopped !== undefined ||
     costs.every(({ lasting }, i) => burden.levels[i] === 1 || lasting.points[0]![1] > 0);
   return {
     episode,
     events: sumOf(courses, (each) => each.record.events),
-    state: isFinal ? undefined : { ...burden, failures, settledAt: repairedAt, parts: inspected, weight },
+    state: isFinal ? undefined : { ...burden, failures, settledAt: repairedAt, parts, weight },
   };
 }
 

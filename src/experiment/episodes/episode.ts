@@ -69,7 +69,7 @@ export interface Course<T> {
 }
 
 /** A stage has this many steps. The shortest has about this many operations, within these times. */
-const STAGE = { steps: 24, operations: 2000, lengthMin: 8 * SECOND, lengthMax: 300 * SECOND };
+const STAGE = { steps: 24, operations: 1000, lengthMin: 8 * SECOND, lengthMax: 300 * SECOND };
 
 export const shortestStageOf = ({ rates }: Calm): Duration =>
   Math.round(Math.min(STAGE.lengthMax, Math.max(STAGE.lengthMin, STAGE.operations / Math.max(...rates))));
@@ -182,7 +182,7 @@ function watch(
   ];
   const lastOf = (timers: readonly Duration[]) => Math.max(0, ...timers.filter((each) => each < reach()));
   let steadyFrom = start;
-  let stage = run.advance(Math.min(longest, lastOf(own) + least));
+  let stage = run.advance(Math.min(longest, lastOf(own) + (longest < Infinity ? least : STAGE.lengthMin)));
   for (let length = least; ; length = (kernel.now - start) / 2) {
     if (kernel.now - start >= longest) return { ...stage, steadyFrom: kernel.now, knownFor: Infinity };
     if (

@@ -91,11 +91,15 @@ interface LoadOfDay extends Pick<Scenario, 'clients'> {
 /** The minutes of a day, ordered by falling load, are cut here. Every seed thus tests the two busiest hours. */
 const STRATA = [0, 120, 600, 1440];
 
+const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
+
 /** Draws one minute of each stratum, in proportion to its operations. */
 function loadsOfDay({ clients, timing }: Scenario, seed: string): LoadOfDay[] {
   const { daily } = timing!.recurring!;
   if (daily.length === 0) return [{ clients, time: 1, weight: 1, settings: [] }];
-  const uniform = createStreams(seed).named('episodes/time of day');
+  // Consecutive seeds spread evenly over a stratum.
+  const offset = createStreams(seed.replace(/\/?\d*$/, '')).named('episodes/time of day')();
+  const position = (offset + GOLDEN_RATIO * Number(/\d{0,9}$/.exec(seed)![0])) % 1;
   const minutes = numbersFrom(0, STRATA.at(-1)!)
     .map((minute) =>
       daily.map(({ arrivals }) => dailyRate({ ...arrivals, day: DAY, start: 0 }, minute * 60 * SECOND)),
@@ -104,7 +108,7 @@ function loadsOfDay({ clients, timing }: Scenario, seed: string): LoadOfDay[] {
   return periodsBetween(STRATA).flatMap(({ from, to }) => {
     const own = minutes.slice(from, to);
     const total = sumOf(own.flat());
-    let rest = uniform() * total;
+    let rest = position * total;
     const rates = own.find((each) => {
       rest -= sumOf(each);
       return rest < 0;

@@ -50,7 +50,7 @@ export function partsIn(world: World, action: FaultAction): Part[] {
           name: leading ? `${text} (${leaders.includes(node) ? leading.role : 'follower'})` : text,
           action: withSelectors(action, () => ({ kind: 'node', group, index: members.indexOf(node.id) + 1 })),
           groups: [group],
-          hasState: model?.kind !== 'service',
+          hasState: model?.kind === 'store' || model?.kind === 'cache' || model?.kind === 'queue',
         }));
       },
     );

@@ -3,13 +3,11 @@
 import { expect, test } from 'vitest';
 import { chooseCharts } from '../../../reports/charts/index.js';
 import { stepText } from '../../../reports/charts/step-text.js';
-import { result } from '../../../src/analysis/results/result.js';
 import type { Sensitivity } from '../../../src/analysis/results/sensitivity.js';
 import { comparisonResult, sizingResult } from '../../../src/analysis/results/sweep.js';
 import { differenceOf } from '../../../src/experiment/search/sensitivity/gauge.js';
 import { inputsIn } from '../../../src/experiment/search/sensitivity/inputs.js';
 import { openScenario } from '../../../src/host/files/scenario-file.js';
-import { printScenario } from '../../../src/scenario/print.js';
 import { advised } from '../../support/advice.js';
 import { designs } from '../../support/designs.js';
 
@@ -156,53 +154,4 @@ hunt: { vary: { clients.users.timeout: 100ms..5000ms } }
     'users put 10%': ['8%', '12%'],
     'users timeout 1s': ['100ms', '5000ms'],
   });
-});
-
-const withFaults = (faults: string, arrivals = 'constant(50/s)') => `
-duration: 20s
-runs: 2
-network: { latency: 0s }
-nodes:
-  api: { model: service, count: 2, params: { operations: [ compute 10ms ] } }
-clients:
-  users: { target: api, balance: round-robin, arrivals: ${arrivals}, operations: { get: 100% } }
-faults: [ ${faults} ]
-expect: [ p50(users) < 15ms ]
-`;
-const yearlyOf = (text: string) => result.parse(runCommand('run', text).json).yearly;
-
-test('downtime per year is the loss times the frequency of each fault, even if faults overlap', () => {
-  const { faults, total } = yearlyOf(
-    withFaults(
-      '{ at: 2s, for: 12s, every: 73d, crash: api/1 }, { at: 4s, for: 6s, every: 730d, slow: api, by: 2 }',
-    ),
-  )!;
-  // The crash fails half of the operations for 12 s, five times a year. The slowdown delays all operations for 6 s,
-  // every other year.
-  expect(faults).toMatchObject([
-    { perYear: 5, each_s: expect.closeTo(6, 1), failed_minutes: expect.closeTo(0.5, 2) },
-    { perYear: 0.5, each_s: expect.closeTo(6, 1), failed_minutes: 0 },
-  ]);
-  expect(total).toMatchObject({ minutes: expect.closeTo(0.55, 2), atLeast: false });
-});
-
-test('an outage counts in full for closed-loop clients, although they send few requests during it', () => {
-  const yearly = yearlyOf(withFaults('{ at: 2s, for: 6s, every: 1d, pause: api }', 'closed(think=10ms)'));
-  expect(yearly!.faults[0]!.each_s).toBeCloseTo(6, 1);
-});
-
-test('a loss that outlasts the run is a lower bound, and a fault that repeats within the run has no yearly estimate', () => {
-  expect(runCommand('run', withFaults('{ at: 8s, every: 365d, crash: api }')).output).toContain(
-    'cost ≥ 0.200 minutes a year',
-  );
-  expect(yearlyOf(withFaults('{ at: 1s, for: 1s, every: 5s, crash: api }'))).toBeUndefined();
-});
-
-test('a printed scenario keeps the period of a fault', async () => {
-  const { scenario, models } = await openScenario(
-    write(withFaults('{ at: 8s, every: 365d, crash: api }')),
-  ).load();
-  expect((await openScenario(write(printScenario(scenario, models))).load()).scenario.faults).toEqual(
-    scenario.faults,
-  );
 });

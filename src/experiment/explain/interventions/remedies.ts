@@ -77,7 +77,7 @@ type Remaining = Pick<
 
 const REMEDIES_MAX = 3;
 const STRENGTHENING = { factor: 10, variantsMax: 6 };
-/** Confirmations may exceed the budget by this factor, so that a late find is not lost. */
+/** Confirmations may exceed the budget by this factor, so that a late find and one alternative are not lost. */
 const OVERDRAFT = { first: 2, further: 1.5 };
 /** A change with this priority is a likely one. */
 const LIKELY = 0.15;
@@ -216,7 +216,7 @@ async function testPassing(search: Search, trials: Trials, hooks: Hooks): Promis
     if (passed.length === 0) break;
     for (const attempt of inOrderOfTesting(passed)) {
       const remedies = tested.filter(isRemedy);
-      const allowed = remedies.length === 0 ? OVERDRAFT.first : OVERDRAFT.further;
+      const allowed = remedies.length < 2 ? OVERDRAFT.first : OVERDRAFT.further;
       if (remedies.length === REMEDIES_MAX || trials.spent() >= allowed) break;
       if (!remedies.some(({ moves }) => isWithin(moves, attempt.moves)))
         tested.push(...(await test(attempt, search, trials)));
