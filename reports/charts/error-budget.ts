@@ -1,9 +1,9 @@
 /** Draws the minutes of error budget that each cause uses in one period. */
 
-import { trimZeros } from '../../src/analysis/format.js';
+import { formatNines, trimZeros } from '../../src/analysis/format.js';
 import type { Chart } from '../../src/analysis/results/chart.js';
 import type { ErrorBudget } from '../../src/analysis/results/error-budget.js';
-import { formatNines, periodNoun } from '../../src/analysis/results/error-budget.js';
+import { periodNoun } from '../../src/analysis/results/error-budget.js';
 import type { Result } from '../../src/analysis/results/result.js';
 import { greatest } from '../../src/kernel/collect.js';
 import { formatNumber, formatRatio } from '../../src/kernel/format.js';
@@ -28,6 +28,8 @@ export const minutesText = (minutes: number): string =>
 /** Combinations of failures are listed from this share of the loss on. */
 const SHARE_MIN = 0.005;
 const CAUSES_MAX = 12;
+/** A budget beyond this multiple of the longest bar is not drawn, because the bars would vanish. */
+const BOUND_DISTANCE_MAX = 4;
 
 export const notableCauses = (budget: ErrorBudget): readonly Cause[] =>
   budget.causes.filter(
@@ -52,13 +54,14 @@ export const errorBudgetChart: Chart = {
       value: minutesAt(budget, value),
       text: minutesText(minutesAt(budget, value)),
       ...(ciLow !== null && { low: minutesAt(budget, ciHigh!), high: minutesAt(budget, ciLow) }),
-      ...(target !== undefined && {
-        bound: {
-          value: minutesAt(budget, target),
-          text: minutesText(minutesAt(budget, target)),
-          fails: value < target,
-        },
-      }),
+      ...(target !== undefined &&
+        1 - target < BOUND_DISTANCE_MAX * (1 - Math.min(mean.value, inNineOfTen.value)) && {
+          bound: {
+            value: minutesAt(budget, target),
+            text: minutesText(minutesAt(budget, target)),
+            fails: value < target,
+          },
+        }),
     });
     const cells = [
       totalOf(inNineOfTen),

@@ -5,6 +5,7 @@ import {
   formatBitRate,
   formatCount,
   formatDuration,
+  formatNines,
   formatNumber,
   formatRatio,
   trimZeros,
@@ -38,7 +39,7 @@ const LONG_MS = 60_000;
 /** A value with its unit: `41.2 ms`, `15.8 h`, `99.4 %`, `197 per s`. Ratios become percent with two decimals. */
 export function quantity(value: number | null, unit: string): string {
   if (value === null) return '–';
-  if (unit === 'ratio') return trimZeros(formatRatio(value < 0.1 ? Number(value.toFixed(4)) : value, 4));
+  if (unit === 'ratio') return trimZeros(ratioText(value));
   if (unit === 'ms' && Math.abs(value) >= LONG_MS) return formatDuration(value * 1e6);
   if (unit === '1/s') return `${number(value)} per s`;
   if (unit === 'bytes/s') return formatBitRate(value);
@@ -49,6 +50,14 @@ export function quantity(value: number | null, unit: string): string {
   const currency = currencyOf(unit);
   if (currency !== undefined) return formatCost(currency)(value);
   return unit === 'count' ? number(value) : `${number(value)} ${unit}`;
+}
+
+/** Shares close to 0 or 100 % keep the digits that count nines. */
+function ratioText(value: number): string {
+  if (value > 0.999 && value < 1) return formatNines(value);
+  return Math.abs(value) < 0.0001
+    ? formatRatio(Number(value.toFixed(7)), 2)
+    : formatRatio(value < 0.1 ? Number(value.toFixed(4)) : value, 4);
 }
 
 /** Like `quantity`, but durations of a second or more are in seconds. */

@@ -21,7 +21,7 @@ import { assumedInWords } from './assumed.js';
 import { assumptionBlocks } from './assumptions.js';
 import { costRemarks } from './cost.js';
 import type { Chapter } from './document.js';
-import { neverRecoversTexts } from './error-budget.js';
+import { budgetRemarks, neverRecoversTexts } from './error-budget.js';
 import {
   estimateCell,
   failureFindings,
@@ -87,6 +87,7 @@ export function designChapters(design: DesignResult, { charts, assumptions }: De
   const chart = (name: string) => charts.filter((each) => each.name === name);
   const isTooShort = run.steadiness.kind === 'too short' && chart('latency-percentiles').length === 0;
 
+  const budget = leadBudget(run);
   const chapters: Chapter[] = [
     {
       heading: 'Summary',
@@ -113,7 +114,10 @@ export function designChapters(design: DesignResult, { charts, assumptions }: De
         ...(isTooShort ? [note('The stated duration is too short for a chart of the percentiles.')] : []),
       ],
     },
-    { heading: 'Error budget', blocks: chart('error-budget') },
+    {
+      heading: 'Error budget',
+      blocks: budget ? [...chart('error-budget'), ...budgetRemarks(budget).slice(1).map(asBlock)] : [],
+    },
     { heading: 'Failure modes', blocks: failureModes.length === 0 ? [] : failureBlocks(design) },
     { heading: 'Assumptions that matter', blocks: [{ kind: 'list', texts: mainAssumptions(design) }] },
     {
@@ -235,7 +239,7 @@ function verdictText(design: DesignResult): string {
   return `${lead} its objectives (SLO) ${conditions}: ${[what, whenText(followUp) ?? []].flat().join(', ')}`;
 }
 
-function headroomText({ limit, missing }: DesignResult): string {
+function headroomText({ run, limit, missing }: DesignResult): string {
   if (!limit?.load)
     return missing.length > 0
       ? 'Not measured'
@@ -258,7 +262,7 @@ function headroomText({ limit, missing }: DesignResult): string {
   const isFragile = limit.stability?.trials.some(
     ({ outcome }) => outcome === 'unknown' || outcome === 'collapses',
   );
-  return `${amount}. The planned ${limit.daily ? 'peak' : 'load'} is ${loadText(limit, stated)}. The objectives hold up to ${loadText(limit, held)}${use}${isFragile ? `. At ${loadText(limit, limit.stability!.load)}, the design may not recover from a short disturbance` : ''}`;
+  return `${amount}. The planned ${limit.daily ? 'peak' : 'load'} is ${loadText(limit, stated)}. ${run.errorBudgets ? 'Between failures, the' : 'The'} objectives hold up to ${loadText(limit, held)}${use}${isFragile ? `. At ${loadText(limit, limit.stability!.load)}, the design may not recover from a short disturbance` : ''}`;
 }
 
 function bottleneckText({ limit }: DesignResult): string {
@@ -275,7 +279,7 @@ function objectiveTable({ objectives, run }: DesignResult): Block[] {
     const own = run.expectations.find((each) => each.text === text);
     const { interval, ...value } = estimateCell(own?.metric);
     return [
-      `${i + 1}. ${words}`,
+      `${i + 1}. ${words}${own?.metric?.isOfPeriod ? ` (good requests in a bad ${periodNoun(run.errorBudgets![0]!.period_s)})` : ''}`,
       value,
       interval ?? '–',
       own ? verdictCell(own.verdict) : 'assumed for the tests below',

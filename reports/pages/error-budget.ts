@@ -4,7 +4,7 @@ import { formatShare } from '../../src/analysis/format.js';
 import type { ErrorBudget } from '../../src/analysis/results/error-budget.js';
 import { budgetText, periodNoun } from '../../src/analysis/results/error-budget.js';
 import type { Result } from '../../src/analysis/results/result.js';
-import { formatDuration, formatNumber } from '../../src/kernel/format.js';
+import { formatDuration, formatNumber, formatRatio } from '../../src/kernel/format.js';
 import { listed } from '../../src/kernel/text.js';
 import { SECOND } from '../../src/kernel/time.js';
 import { leadBudget, minutesAt, minutesText, missText, notableCauses } from '../charts/error-budget.js';
@@ -55,19 +55,17 @@ export function neverRecoversTexts({ errorBudgets = [] }: Pick<Result, 'errorBud
 }
 
 export function budgetRemarks(budget: ErrorBudget): Remark[] {
-  const { leftOut, target, name } = budget;
+  const { leftOut, withoutRates, target, name } = budget;
+  const omitted = [
+    withoutRates.length > 0 && `Failures of ${listed(withoutRates, 6)}, for which the file states no rate.`,
+    leftOut > 0 &&
+      `Rarer combinations of failures, with a probability of ${formatRatio(leftOut, 2)} at any moment; the interval counts them as a full outage.`,
+  ].filter(Boolean);
   return [
     target === undefined
       ? remark('Expected', `${name} is ${budgetText(budget)}`)
       : remark('Risk', missText(budget)),
-    ...(leftOut > 0
-      ? [
-          remark(
-            'Left out',
-            `Rarer combinations of failures have a probability of ${leftOut.toExponential(1)} at any moment. The interval allows for a full outage during them`,
-          ),
-        ]
-      : []),
+    ...(omitted.length > 0 ? [remark('Left out', omitted.join(' '))] : []),
   ];
 }
 

@@ -65,6 +65,8 @@ export function answerOf(data: Judged): Answer {
   if (verdict === 'inconclusive')
     return { text: sentence(`${lead('is inconclusive')} ${head}`), reason, brief, explanation, rest };
   const { metric, text, checked } = subject;
+  if (metric?.isOfPeriod && isViolated(metric))
+    return { text: `${text} fails: ${subject.observed}.`, reason, brief };
   if (metric !== undefined && isViolated(metric)) {
     const side = metric.value! > metric.bound ? 'above' : 'below';
     return { text: `${valueText(metric)}, ${side} its bound of ${boundText(metric)}.`, reason, brief };
@@ -120,7 +122,7 @@ function namedIn({ expectations }: Result): ExpectationResult[] {
 function passed(result: Result): string {
   const { expectations, informational } = result;
   const clauses = namedIn(result).map(({ metric, text, observed, brief = observed, opensWith }) =>
-    metric?.value == null
+    metric?.value == null || metric.isOfPeriod
       ? `${text} holds${opensWith === undefined ? ':' : ' over'} ${brief}`
       : `${valueText(metric)} (bound: ${boundText(metric)})`,
   );

@@ -134,3 +134,9 @@ const SEEDS_NAMED_MAX = 5;
 export function seedList(seeds: readonly string[]): string {
   return `${seeds.length === 1 ? 'seed' : 'seeds'} ${firstFew(seeds, SEEDS_NAMED_MAX)}`;
 }
+
+/** Formats a share so that its distance from 100 % has two significant digits. */
+export function formatNines(share: number): string {
+  const zeros = -Number((1 - share).toExponential(1).split('e')[1]);
+  return share >= 1 ? '100 %' : `${(100 * share).toFixed(Math.min(7, Math.max(1, zeros - 1)))} %`;
+}

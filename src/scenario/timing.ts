@@ -6,7 +6,7 @@ import { type Duration, type Instant, SECOND } from '../kernel/time.js';
 import { printArrivals } from '../language/arrivals/index.js';
 import { durationNotation } from '../language/quantity-format.js';
 import type { Plan } from '../model/extensions.js';
-import { type Fault, occurrencesOf } from '../sim/faults/index.js';
+import { type Fault, faultList, occurrencesOf } from '../sim/faults/index.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
 import type { Expectation } from './expectations/index.js';
 import type { Scenario } from './scenario.js';
@@ -167,7 +167,7 @@ export function timeSettings(stated: Scenario, variant: Scenario): Setting[] {
   const entries = entriesOf(stated.faults);
   const before = withoutDefaultStart(stated);
   return [
-    ...(stated.timing?.recurring ? [{ path: 'faults', value: '[]' }] : []),
+    ...(stated.timing?.recurring ? [{ path: 'faults', value: faultList(stated.faults) }] : []),
     ...time('warmUp', variant.warmUp, stated.warmUp, open.includes('warmUp')),
     ...(isChosen ? [] : time('duration', variant.duration, stated.duration, open.includes('duration'))),
     ...entriesOf(variant.faults).flatMap(({ at, repeats }, i) => [

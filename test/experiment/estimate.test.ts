@@ -285,7 +285,7 @@ test.each([4, 12])(
         scaler: { model: 'scaling/autoscaler', params: { group: 'api', min: 2, max, target: '60%' } },
       },
       {},
-      { faults: [{ at: '1s', every: '1000s', for: '2s', crash: 'api/1' }] },
+      { faults: [{ mtbf: '998s', mttr: '2s', crash: 'api/1' }] },
     );
     expect(result.availability[0]!.parts[0]).toMatchObject({ of: 2, node: near(1 - 0.002 / 2) });
     expect(result.groups[0]).toMatchObject({ name: 'api', nodesMin: 2, nodes: max, isResized: true });
@@ -387,7 +387,7 @@ describe('availability', () => {
   });
 
   test('a recurring fault replaces the assumed availability', () => {
-    const faults = [{ at: '1s', every: '1000s', for: '2s', crash: 'db' }];
+    const faults = [{ mtbf: '998s', mttr: '2s', crash: 'db' }];
     expect(totalOf(['call db'], { faults })).toEqual(near(API * 0.998));
   });
 });

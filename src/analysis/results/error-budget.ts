@@ -1,7 +1,7 @@
 /** The availability over a long period in which faults recur at random, and what each cause costs. */
 
 import { formatNumber } from '../../kernel/format.js';
-import { trimZeros } from '../format.js';
+import { formatNines, trimZeros } from '../format.js';
 import { list, mark, number, numberOrNull, record, type TypeOf, text } from './definition.js';
 
 const estimate = (about: string) =>
@@ -40,6 +40,10 @@ export const errorBudget = record('One objective over the period of a file whose
   inNineOfTen: estimate('The share that nine periods of ten reach.'),
   missChance: number('The probability that one period misses the target.').exactOptional(),
   leftOut: number('The share of the time in combinations of failures that were not simulated.'),
+  withoutRates: list(
+    'The node groups that never fail, because the file states no rate for them.',
+    text('A node group.'),
+  ),
   causes: list('The causes, the most costly first.', cause),
 });
 
@@ -60,12 +64,6 @@ export function periodNoun(period_s: number): string {
     NAMED_DAYS[days] ??
     `${Number.isInteger(days) ? `${days}d` : `${trimZeros(formatNumber(period_s / 3600))}h`} period`
   );
-}
-
-/** Formats a share so that its distance from 100 % has two significant digits. */
-export function formatNines(share: number): string {
-  const zeros = -Number((1 - share).toExponential(1).split('e')[1]);
-  return share >= 1 ? '100 %' : `${(100 * share).toFixed(Math.min(7, Math.max(1, zeros - 1)))} %`;
 }
 
 /** Both values that decide an objective. */

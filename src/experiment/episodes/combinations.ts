@@ -21,7 +21,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { Recurring } from '../../scenario/stated-times.js';
 import { DURATION_MAX } from '../../scenario/timing.js';
-import { isInstant, occurrencesOf, printAction } from '../../sim/faults/index.js';
+import { faultList, isInstant, occurrencesOf } from '../../sim/faults/index.js';
 import type { RecurringFault } from '../../sim/faults/recurring.js';
 import { downShareOf } from '../../sim/faults/recurring.js';
 import type { World } from '../../sim/world/world.js';
@@ -206,15 +206,15 @@ function replaySettings(
   repairedAt: Instant,
   end: Instant,
 ): Setting[] {
-  const time = (ns: number, unit: number) => durationNotation(unit * Math.ceil(ns / unit));
-  const entries = [...permanent, ...faults].map(({ at, action }) => ({
-    at: durationNotation(at),
-    ...(at > 0 && !isInstant(action) && { for: time(repairedAt - at, MILLISECOND) }),
-    ...printAction(action),
+  const rounded = (ns: number, unit: number) => unit * Math.ceil(ns / unit);
+  const timed = faults.map(({ at, action }) => ({
+    at,
+    action,
+    duration: isInstant(action) ? undefined : rounded(repairedAt - at, MILLISECOND),
   }));
   return [
-    { path: 'faults', value: JSON.stringify(entries) },
+    { path: 'faults', value: faultList([...permanent, ...timed]) },
     { path: 'warmUp', value: durationNotation(warmUp) },
-    { path: 'duration', value: time(end, SECOND) },
+    { path: 'duration', value: durationNotation(rounded(end, SECOND)) },
   ];
 }

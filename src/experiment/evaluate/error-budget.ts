@@ -6,7 +6,7 @@
 import { type Evaluation, evaluation } from '../../analysis/check/evaluation.js';
 import type { ErrorBudget } from '../../analysis/results/error-budget.js';
 import { budgetText, periodNoun } from '../../analysis/results/error-budget.js';
-import type { Hazard } from '../../analysis/stats/episodes.js';
+import type { FailingParts, Hazard } from '../../analysis/stats/episodes.js';
 import { meanLossOf, PERIODS, periodLosses } from '../../analysis/stats/episodes.js';
 import { CONFIDENCE, type Interval, mean, meanInterval } from '../../analysis/stats/interval.js';
 import { cached } from '../../kernel/cached.js';
@@ -21,6 +21,7 @@ import type { Indicator } from '../../scenario/recurring.js';
 import { indicatorsOf } from '../../scenario/recurring.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { actionText } from '../../sim/faults/index.js';
+import type { RecurringFault } from '../../sim/faults/recurring.js';
 import type { Episode, Episodes } from '../run/episodes.js';
 import { hazardOf } from '../run/episodes.js';
 import { settingText } from '../run/seeds.js';
@@ -64,14 +65,8 @@ function poolOf(scenario: Scenario, runs: Runs, index: number) {
   const steady = runs.map(({ episodes }) => episodes!.steady[index]!.share);
   const operations = sumOf(runs, ({ episodes }) => episodes!.steady[index]!.operations);
   const byRun = lossesByRun(all, runs).map((loss, i) => asShare(loss + steady[i]!));
-  const sources = faults.map(({ mtbf, mttr }, i) => ({
-    parts: runs[0]!.episodes!.parts[i]!,
-    uptime: lawOf(mtbf),
-    downtime: lawOf(mttr),
-    hazards: all.flatMap(({ fault, hazard }) => (fault === i ? hazard : [])),
-  }));
   const usual = mean(steady);
-  const periods = periodLosses(sources, period).map((loss) => asShare(loss + usual));
+  const periods = periodLosses(sourcesOf(faults, runs, all), period).map((loss) => asShare(loss + usual));
   const quantileAt = (errors: number) =>
     periods[
       Math.round(MOST_PERIODS * PERIODS + errors * Math.sqrt(MOST_PERIODS * (1 - MOST_PERIODS) * PERIODS))
@@ -117,6 +112,9 @@ function poolOf(scenario: Scenario, runs: Runs, index: number) {
     mean: goodShare(expected),
     inNineOfTen: goodShare(quantileAt(0), quantileAt(-2), quantileAt(2)),
     leftOut,
+    withoutRates: scenario.nodes.flatMap(({ name }) =>
+      all.some(({ groups }) => groups.includes(name)) ? [] : name,
+    ),
     causes: causesOf(all, steady, runs, period),
   };
   const worseAt = (errors: number) => Math.max(expected, quantileAt(errors));
@@ -128,6 +126,14 @@ function poolOf(scenario: Scenario, runs: Runs, index: number) {
     intervalAt: (confidence: number) => widened(worseAt(-2), worseAt(2), confidence),
   };
 }
+
+const sourcesOf = (faults: readonly RecurringFault[], runs: Runs, all: readonly Costed[]): FailingParts[] =>
+  faults.map(({ mtbf, mttr }, i) => ({
+    parts: runs[0]!.episodes!.parts[i]!,
+    uptime: lawOf(mtbf),
+    downtime: lawOf(mttr),
+    hazards: all.flatMap(({ fault, hazard }) => (fault === i ? hazard : [])),
+  }));
 
 interface Costed extends Episode {
   readonly seed: string;

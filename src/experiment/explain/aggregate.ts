@@ -269,7 +269,7 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
 export const periodOf = ({ warmUp, duration, timing }: Scenario): RunPeriod => ({
   warmUp_s: warmUp / SECOND,
   duration_s: duration / SECOND,
-  ...(timing?.isChosen && { isChosen: true }),
+  ...(timing?.isChosen && !timing.recurring && { isChosen: true }),
 });
 
 /** Builds a row with the length of the warm-up, unless the scenario sets that length as a fixed time. */

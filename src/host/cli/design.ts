@@ -17,6 +17,7 @@ import { boundedBy } from '../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import { inWords, subjectInWords } from '../../scenario/expectations/words.js';
 import type { LoadedScenario, ScenarioFile } from '../../scenario/source.js';
+import { faultList } from '../../sim/faults/index.js';
 import { tryFolder } from '../files/read-write.js';
 import { openScenario } from '../files/scenario-file.js';
 import { planLimit } from './commands/limit.js';
@@ -83,7 +84,8 @@ export async function reportDesign(file: string, options: DesignOptions): Promis
     // The parts take turns, so that a hard search cannot use up a time limit before any failure mode has run.
     const onModes = (soFar: typeof modes) => update(capacity, soFar);
     await Promise.all([
-      loadOf(loaded.scenario) && capacityOf(source, options, runner, update).then(update),
+      loadOf(loaded.scenario) &&
+        capacityOf(source, betweenFailures(options, loaded), runner, update).then(update),
       runFailureModes({ ...options, source, settings }, runner, onModes).then(onModes),
     ]);
     return versionOf(ran, partsOf(capacity, modes));
@@ -137,6 +139,12 @@ function objectiveOf(expectation: Expectation): DesignResult['objectives'][numbe
     ...(series && { series }),
   };
 }
+
+/** The document states the capacity of the intact design. `foretell limit` would repeat all episodes at every load. */
+const betweenFailures = (options: DesignOptions, { scenario }: LoadedScenario): DesignOptions =>
+  scenario.timing?.recurring
+    ? { ...options, set: [...(options.set ?? []), `faults=${faultList(scenario.faults)}`, 'duration=null'] }
+    : options;
 
 async function capacityOf(
   source: ScenarioFile,

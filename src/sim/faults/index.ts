@@ -121,6 +121,16 @@ export function printAction(action: FaultAction): Readonly<Record<string, Json |
   return keyword.print(data);
 }
 
+/** Faults that do not repeat, as the value of the setting `faults`. */
+export const faultList = (faults: readonly Pick<Fault, 'at' | 'duration' | 'action'>[]): string =>
+  JSON.stringify(
+    faults.map(({ at, duration, action }) => ({
+      at: durationNotation(at),
+      for: duration && durationNotation(duration),
+      ...printAction(action),
+    })),
+  );
+
 /** The fault as one line: `crash db/1 (disk: lose) at 10s for 2s`. A bare text has no brackets. */
 export function faultText({ at, duration, action }: Omit<Fault, 'text'>, isBare = false): string {
   const lasts = duration === undefined ? '' : ` for ${durationNotation(duration)}`;
