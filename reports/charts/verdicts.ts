@@ -47,7 +47,9 @@ export function boundsOf({ result, detail, bounds = [] }: ReportData): Bounded[]
 
 /** The bounds whose metric `matches`, in the same order. */
 export const boundsOn = (data: ReportData, matches: (series: BoundSubject) => boolean): BoundedSeries[] =>
-  boundsOf(data).flatMap(({ series, ...rest }) => (series && matches(series) ? [{ ...rest, series }] : []));
+  boundsOf(data).flatMap(({ series, ...rest }) =>
+    series && !rest.metric.isOfPeriod && matches(series) ? [{ ...rest, series }] : [],
+  );
 
 /** Names the operations of a series, such as `shoppers` or `shoppers.browse`. */
 export const populationOf = ({ of, operation }: Pick<BoundSubject, 'of' | 'operation'>): string =>
