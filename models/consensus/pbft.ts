@@ -5,9 +5,11 @@
  * refer. As in their "Practical Byzantine Fault Tolerance and Proactive Recovery", TOCS 2002, clients send each request to
  * all nodes, and status messages recover from loss.
  */
+
 import { demand, electsLeader, type Model, needsEqualReplies } from '../../src/model/index.js';
 import { emptyMachine, entriesOf, machineEntries, OPERATIONS } from '../kit/key-value.js';
 import { leaderSelectors } from '../kit/leaders.js';
+import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { measures } from '../kit/raft/types.js';
 import { withMessageCount } from './message-count.js';
 import { countCheckpoint } from './pbft/execution.js';
@@ -41,6 +43,7 @@ const protocol: Model<Pbft> = {
   measures: { failover: measures.failover },
   traits: [electsLeader(true), needsEqualReplies((nodes) => toleratedOf(nodes) + 1)],
   rules: ['agreement'],
+  protocolState: PROTOCOL_STATE,
   sometimes: conditions,
   // Twins may use up the f faulty nodes, so no other node may fail for good.
   assumes: () => ({ never: ['crash', 'message-altered', 'record-lost'], goneMax: 0 }),

@@ -18,6 +18,7 @@ import { fencedBy } from '../kit/fencing.js';
 import { entriesOf, machineEntries, OPERATIONS } from '../kit/key-value.js';
 import { leaderSelectors } from '../kit/leaders.js';
 import { majorityOf } from '../kit/majority.js';
+import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { applyCommitted, isWrite } from '../kit/raft/apply.js';
 import { executes } from '../kit/raft/client.js';
 import { handlers } from '../kit/raft/handlers.js';
@@ -57,6 +58,7 @@ const store: Model<Raft> = {
   primary: 'optional',
   measures,
   rules: RULES,
+  protocolState: PROTOCOL_STATE,
   traits: [fencedBy('fencing'), electsLeader(true)],
   checkParams: ({ heartbeat, lease, initialMembers }, _groupsOf, _changesSize, _duration, nodes) => [
     withinGroup('initialMembers', initialMembers, nodes, 'the number of nodes'),

@@ -4,6 +4,7 @@
  * It combines the transaction engine of `transactions/store` with the protocol of `replication/leader-follower`. The
  * defaults follow PostgreSQL, with Patroni for failovers. See docs/how-to/databases.md.
  */
+
 import {
   connectionLimit,
   type Demand,
@@ -30,6 +31,7 @@ import { keyInData } from '../kit/key-value.js';
 import { lagView, monitor as protocolMonitor } from '../kit/leader-follower/monitor.js';
 import { type LeaderFollower, RULES } from '../kit/leader-follower/types.js';
 import { majorityOf } from '../kit/majority.js';
+import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { replayResources } from '../kit/replay.js';
 import { withLag } from '../kit/replayed-log.js';
 import { callOneOf } from '../kit/routing-demand.js';
@@ -167,6 +169,7 @@ const store: Model<Database> = {
   },
   sometimes,
   rules: RULES,
+  protocolState: PROTOCOL_STATE,
   resources,
   traits: [
     followsPlan(() => ({ name: 'migration', starts: [], phases: ['migration-time'] })),

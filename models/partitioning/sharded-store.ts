@@ -34,6 +34,7 @@ import { withCapacityParams } from '../kit/capacity.js';
 import { withEngine } from '../kit/engine/store.js';
 import { noWrites, startSync } from '../kit/group-commit.js';
 import { lookUp, OPERATIONS } from '../kit/key-value.js';
+import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { replayResources } from '../kit/replay.js';
 import { withinGroup } from '../kit/rule.js';
 import { connected, copied, executed, replayed, written } from '../kit/store-demand.js';
@@ -81,6 +82,7 @@ const withoutEngine = withCapacityParams<ShardedStore>({
   callees: [],
   measures,
   rules: RULES,
+  protocolState: PROTOCOL_STATE,
   appliesWhen: { virtualNodes: { partitioner: ['ring', 'bounded', 'ketama'] } },
   checkParams: (
     { moveRate, heartbeat, nodeTimeout, ...p },

@@ -15,6 +15,7 @@ import { logSynced, syncLog } from '../kit/durable-log.js';
 import { itemsIn, withEngine } from '../kit/engine/store.js';
 import { fencedBy } from '../kit/fencing.js';
 import { entriesOf, machineEntries, OPERATIONS } from '../kit/key-value.js';
+import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { replayResources } from '../kit/replay.js';
 import { reportReplication } from '../kit/replication-meter.js';
 import { connected, executed, replicated } from '../kit/store-demand.js';
@@ -45,6 +46,7 @@ const withoutEngine = withCapacityParams<Chain>({
   params,
   callees: [],
   rules: RULES,
+  protocolState: PROTOCOL_STATE,
   traits: [fencedBy('fencing')],
   resources: replayResources,
   checkParams: ({ heartbeat, lease }) => [

@@ -21,6 +21,7 @@ import { respondToReads } from '../kit/leader-follower/reads.js';
 import { assumes, sometimes } from '../kit/leader-follower/testing.js';
 import { type LeaderFollower, measures, RULES, type State } from '../kit/leader-follower/types.js';
 import { leaderSelectors } from '../kit/leaders.js';
+import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { replayAfter } from '../kit/replay.js';
 import { withReplay } from '../kit/replayed-log.js';
 import { acksWithinGroup } from '../kit/rule.js';
@@ -45,6 +46,7 @@ const store: Model<LeaderFollower> = {
   primary: 'optional',
   measures,
   rules: RULES,
+  protocolState: PROTOCOL_STATE,
   traits: [fencedBy('fencingTokens')],
   appliesWhen: {
     acks: { replication: ['semi-sync'] },

@@ -15,6 +15,7 @@ import { defaultRules } from '../../src/model/index.js';
 import { takeConnection, withCapacityParams } from '../kit/capacity.js';
 import { itemsIn, withEngine } from '../kit/engine/store.js';
 import { startSync } from '../kit/group-commit.js';
+import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { replayResources } from '../kit/replay.js';
 import { withinGroup } from '../kit/rule.js';
 import { armExchange, onExchange, onLeaves, onTree } from './leaderless/anti-entropy.js';
@@ -54,6 +55,7 @@ const withoutEngine = withCapacityParams<Leaderless>({
   callees: [],
   measures,
   rules: RULES,
+  protocolState: PROTOCOL_STATE,
   resources: replayResources,
   appliesWhen: { context: { conflicts: ['version-vector'] }, handoffEvery: { hintedHandoff: [true] } },
   checkParams: (

@@ -8,9 +8,11 @@
  * then spreads along the topology. Each member applies it once, in causal order, keeps it in a durable log, and
  * forwards it if the topology requires that.
  */
+
 import type { AnyModel, Json, Model } from '../../src/model/index.js';
 import { withCapacity } from '../kit/capacity.js';
 import { itemsIn, withEngine } from '../kit/engine/store.js';
+import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { replayResources } from '../kit/replay.js';
 import { connected, executed, replicated } from '../kit/store-demand.js';
 import { type Writes, withStrandedWrites } from '../kit/stranded-writes.js';
@@ -79,6 +81,7 @@ const withoutEngine = (resolve: Resolve): Model<MultiLeader> =>
     callees: [],
     measures,
     rules: RULES,
+    protocolState: PROTOCOL_STATE,
     resources: replayResources,
     appliesWhen: { timestamps: { conflicts: ['lww'] }, elements: { object: ['set', 'list-append'] } },
     checkParams: ({ conflicts, object, delivery }) => [

@@ -3,6 +3,7 @@
  *
  * Followers fetch from leaders over the network. The controller (`log/cluster.ts`) is abstract.
  */
+
 import {
   broadcasts,
   count,
@@ -13,6 +14,7 @@ import {
   type NodeView,
   type Router,
 } from '../../src/model/index.js';
+import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { broker } from '../messaging/api.js';
 import { coordinate, IDLE, isGroupOperation, openDirectory, sampleGroups } from './coordinator/operations.js';
 import { logBackground, logDemand } from './demand.js';
@@ -63,6 +65,7 @@ export const log: Model<Log> = {
   },
   resources: () => ({ throughput: { servers: 1, queueLimit: Infinity } }),
   rules: ['acknowledged-records-kept', 'replicas-agree'],
+  protocolState: PROTOCOL_STATE,
   monitor,
   sometimes: ({ replicas }, nodes) =>
     Math.min(replicas, nodes) > 1

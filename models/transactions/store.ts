@@ -19,6 +19,7 @@ import { CAPACITY_APPLIES, capacityResources, servesItemsAt, takeConnection } fr
 import { keyInData } from '../kit/key-value.js';
 import { LocalLog } from '../kit/local-log.js';
 import { majorityOf } from '../kit/majority.js';
+import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { logHandlers, ReplicatedLog, type StateMachine } from '../kit/replicated-log.js';
 import { withinGroup } from '../kit/rule.js';
 import { connected, transacted } from '../kit/store-demand.js';
@@ -81,6 +82,7 @@ export const store: Model<Store> = {
   measures,
   sometimes: (settings, nodes) => conditionsOf(levelOf(settings), nodes >= 2 * settings.replicas),
   rules: ['atomic-commit', 'timestamps-ascend'],
+  protocolState: PROTOCOL_STATE,
   traits: [servesItemsAt('cores')],
   resources: (params) => ({
     ...capacityResources(params),

@@ -1,6 +1,8 @@
 /** The causal chain of a violation on pages and terminals. */
+
 import { formatCount, formatStepTime } from '../../src/analysis/format.js';
 import type { Chain, ChainStep } from '../../src/analysis/results/chain.js';
+import { STEP_LENGTH_MAX } from '../../src/analysis/results/chain.js';
 import { sumOf } from '../../src/kernel/collect.js';
 import { cellLines, titleLines, titlesOf } from './connections.js';
 import { type Block, paragraph, right, table } from './page.js';
@@ -8,9 +10,6 @@ import { printable } from './printable.js';
 import { wrap } from './terminal-text.js';
 
 const TITLE = 'Steps that lead to the violation';
-/** A longer chain does not fit on a screen, so its marked steps are listed before it. */
-const SCREEN_STEPS_MAX = 20;
-
 const marksOf = ({ isWitness, difference }: ChainStep) => (difference ? '≠' : '') + (isWitness ? '*' : '');
 
 function legendOf(chain: Chain): string {
@@ -25,7 +24,7 @@ function omissionTexts(chain: Chain): string[] {
   const count = sumOf(chain, ({ omittedBefore = 0 }) => omittedBefore);
   if (count === 0) return [];
   return [
-    `This list omits ${formatCount(count, 'step')}: operations on other keys first, then idle work, then the steps farthest from the marked ones. "foretell replay FILE --seed SEED --trace" prints all steps.`,
+    `This list omits ${formatCount(count, 'step')}: operations on other keys first, then steps without an effect, then the steps farthest from the marked ones. "foretell replay FILE --seed SEED --trace" prints all steps.`,
   ];
 }
 
@@ -52,55 +51,70 @@ export function chainBlocks(chain: Chain = []): Block[] {
   ];
 }
 
-/** The marked steps and then all steps, for a terminal. `bold` paints the headings, and `isBrief` leaves out the second list. */
+/** The steps for a terminal, one line each. `bold` paints the heading. A large run has only its marked steps. */
 export function chainLines(
   chain: Chain,
   width: number,
   bold = (text: string) => text,
-  isBrief = false,
+  isOfLargeRun = false,
 ): string[] {
   if (chain.length === 0) return [];
+  const labelled = labellerOf(chain);
+  const isListed = (step: ChainStep) => step.line !== undefined && (!isOfLargeRun || marksOf(step) !== '');
+  const omitted = sumOf(chain, (step) => (step.omittedBefore ?? 0) + Number(!isListed(step)));
+  const footer = isOfLargeRun
+    ? `--verbose lists ${formatCount(chain.length, 'step')}. "foretell hunt" finds a minimal case.`
+    : `${omitted > 0 ? `${formatCount(omitted, 'step')} omitted. ` : ''}A replay with --verbose or --trace shows the steps in full.`;
+  return [
+    ...wrap(`${isOfLargeRun ? 'Marked steps of the violation' : TITLE}${legendOf(chain)}:`, width).map(
+      (line) => bold(line),
+    ),
+    ...chain.flatMap((step, i) =>
+      isListed(step)
+        ? labelled.lines(i, [
+            printable(step.line!),
+            ...differenceLines(step, STEP_LENGTH_MAX).slice(0, DIFFERENCE_LINES_MAX),
+          ])
+        : [],
+    ),
+    ...wrap(footer, width),
+  ];
+}
+
+const DIFFERENCE_LINES_MAX = 3;
+
+const differenceLines = ({ difference }: ChainStep, room: number): string[] =>
+  difference ? wrap(`≠ ${printable(difference)}`, room) : [];
+
+/** Puts the marks, the number and the time of a step before its lines. The index -1 has no label. */
+function labellerOf(chain: Chain) {
   const labels = chain.map((step, i) => `${marksOf(step)}${i + 1}. ${formatStepTime(step.time_s)} `);
   const margin = Math.max(...labels.map(({ length }) => length));
+  const lines = (i: number, texts: readonly string[]) =>
+    texts.map((text, y) => ((y === 0 && labels[i]) || '').padStart(margin) + text);
+  return { margin, lines };
+}
+
+/** All steps in full, with the statements of connections side by side. */
+export function wholeChainLines(chain: Chain, width: number, bold = (text: string) => text): string[] {
+  if (chain.length === 0) return [];
+  const { margin, lines } = labellerOf(chain);
   const room = width - margin;
-  const labelled = (label: string, lines: readonly string[]) =>
-    lines.map((line, y) => (y === 0 ? label : '').padStart(margin) + line);
-  const stepLines = (
-    { text, column, difference }: ChainStep,
-    i: number,
-    titles: readonly string[],
-    isRepeated = false,
-  ) => {
-    const index = titles.indexOf(column?.title ?? '');
-    return labelled(labels[i]!, [
-      ...(index < 0 ? wrap(printable(text), room) : cellLines(column!.text, index, titles.length, room)),
-      ...(difference && !isRepeated ? wrap(`≠ ${printable(difference)}`, room) : []),
-    ]);
-  };
-  const heading = (text: string) => wrap(`${text}:`, width).map((line) => bold(line));
-  const marked =
-    isBrief || chain.length > SCREEN_STEPS_MAX
-      ? chain.flatMap((step, i) => (marksOf(step) ? stepLines(step, i, []) : []))
-      : [];
-  if (isBrief)
-    return [
-      ...heading(`Marked steps of the violation${legendOf(chain)}`),
-      ...marked,
-      ...wrap(
-        `--verbose lists ${formatCount(chain.length, 'step')}. "foretell hunt" finds a minimal case.`,
-        width,
-      ),
-    ];
   const titles = titlesOf(chain);
   return [
-    ...(marked.length > 0
-      ? [...heading(`Marked steps of the violation${legendOf(chain)}`), ...marked, '', ...heading(TITLE)]
-      : heading(TITLE + legendOf(chain))),
-    ...labelled('', titleLines(titles, room)).map((line) => bold(line)),
-    ...chain.flatMap((step, i) => [
-      ...(step.omittedBefore ? labelled('', [gapText(step.omittedBefore)]) : []),
-      ...stepLines(step, i, titles, marked.length > 0),
-    ]),
+    ...[...wrap(`${TITLE}${legendOf(chain)}:`, width), ...lines(-1, titleLines(titles, room))].map((line) =>
+      bold(line),
+    ),
+    ...chain.flatMap((step, i) => {
+      const { text, column, omittedBefore } = step;
+      const index = titles.indexOf(column?.title ?? '');
+      const own =
+        index < 0 ? wrap(printable(text), room) : cellLines(column!.text, index, titles.length, room);
+      return [
+        ...lines(-1, omittedBefore ? [gapText(omittedBefore)] : []),
+        ...lines(i, [...own, ...differenceLines(step, room)]),
+      ];
+    }),
     ...omissionTexts(chain).flatMap((text) => wrap(text, width)),
   ];
 }

@@ -7,7 +7,7 @@
 import { formatCount } from '../../src/analysis/format.js';
 import { sumOf } from '../../src/kernel/collect.js';
 import { listed } from '../charts/text.js';
-import { chainLines } from './chain.js';
+import { chainLines, wholeChainLines } from './chain.js';
 import { checkText, command, distinctLabels, observedText, signOf, withUnitsJoined } from './overview.js';
 import {
   type Block,
@@ -86,7 +86,7 @@ export function paragraphsOf(
   const remarks = [...remarksOf(blocks, 'warning'), ...distinctLabels(remarksOf(blocks, 'finding', 'step'))];
   const tables = blocksOf(blocks, 'table').flatMap((table) => tableLines(table, width, paint, 'the report'));
   const chains = blocksOf(blocks, 'chain').flatMap(({ steps, isOfLargeRun }) =>
-    chainLines(steps, width, paint.bold, isOfLargeRun && !isWhole),
+    isWhole ? wholeChainLines(steps, width, paint.bold) : chainLines(steps, width, paint.bold, isOfLargeRun),
   );
   const all: Paragraph[] = [
     { kind: 'head', lines: title === undefined ? [] : head(title, blocks, writing) },

@@ -276,6 +276,11 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly source: string;
   /** The aspects of the real system that are not modelled. */
   readonly leavesOut: string;
+  /**
+   * The names of the fields of the state and of messages that a counterexample shows on a terminal, such as `role`, `term`
+   * and `log`. The default is all fields. Reports and `--trace` always show all of them.
+   */
+  readonly protocolState?: readonly string[];
   /** The kind of component, which selects the icon and colour in the system diagram. The default is `service`. */
   readonly kind?: ComponentKind | ((settings: SettingsOf<P>) => ComponentKind);
   /** The operations that the model accepts, with descriptions. If omitted, it accepts any operation. */

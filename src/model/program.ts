@@ -173,15 +173,11 @@ export interface LogLine {
    * command that a store runs, a `failure` is a call that ends without a response, and an `exception` is an uncaught
    * exception.
    */
-  readonly level:
-    | 'detail'
-    | 'output'
-    | 'normal'
-    | 'effect'
-    | 'failure'
-    | 'lifecycle'
-    | 'exception' /** The text without the result, by which the same action is recognised in another run. The default is the whole text. */;
+  readonly level: 'detail' | 'output' | 'normal' | 'effect' | 'failure' | 'lifecycle' | 'exception';
+  /** The text without the result, by which the same action is recognised in another run. The default is the whole text. */
   readonly action?: string;
+  /** Set for a command that could have changed data, and did not. A short counterexample omits it first. */
+  readonly hasNoEffect?: boolean;
   /** Whether the node sends a request or a response. */
   readonly isMessage?: true;
   /** The default is the origin of the current event. */

@@ -6,6 +6,7 @@
 import { cached } from '../kernel/cached.js';
 import type { Duration } from '../kernel/time.js';
 import { isPermanent } from '../sim/faults/index.js';
+import { isListener } from '../sim/workload/client-group.js';
 import type { Bound } from './expectations/bound.js';
 import type { Expectation } from './expectations/index.js';
 import type { Scenario } from './scenario.js';
@@ -36,6 +37,8 @@ export const indicatorsOf = cached(
   ({ timing, faults, expect, observe, clients }: Scenario): readonly Indicator[] => {
     if (timing?.recurring === undefined || !faults.every(isPermanent)) return [];
     const bounded = [...expect, ...observe].flatMap((each) => indicatorOf(each) ?? []);
-    return bounded.length > 0 ? bounded : clients.map(({ name }) => ({ of: name, operation: undefined }));
+    return bounded.length > 0
+      ? bounded
+      : clients.filter((group) => !isListener(group)).map(({ name }) => ({ of: name, operation: undefined }));
   },
 );

@@ -1,9 +1,12 @@
 /** In a random system, the extrapolated cost of a long failure equals that of a run with the whole failure. */
+
 import { expect, test } from 'vitest';
+import { startsOf } from '../../src/scenario/timing.js';
 import { SIZES } from '../campaigns/sizes.mjs';
 import { budgetOf } from '../experiment/episodes/budget.js';
 import { advised } from '../support/advice.js';
 import { effort } from '../support/effort.js';
+import { parsed } from '../support/evaluated.js';
 import { partOf } from '../support/part.mjs';
 import { drawsOf, systemOf } from './systems.js';
 
@@ -33,10 +36,16 @@ async function errorOf(number: number, length_s: number, target?: string): Promi
   );
 }
 
-test.each(partOf([...Array(effort(8, SIZES.generator)).keys()]))('system %i', async (number) => {
+/** A file with rates cannot have a release or a migration. */
+const steady = [...Array(effort(8, SIZES.generator)).keys()].filter((number) => {
+  const read = parsed(JSON.stringify(systemOf(number, 0.4).scenario));
+  return read.ok && startsOf(read.scenario.timing!.plans).length === 0;
+});
+
+test.each(partOf(steady))('system %i', async (number) => {
   expect(await errorOf(number, REPAIR_S)).toBeLessThan(0.05);
 });
 
 test('negative control: a failure of half the length costs less', async () => {
-  expect(await errorOf(0, REPAIR_S / 2, 'random(all, 100%)')).toBeGreaterThan(0.05);
+  expect(await errorOf(steady[0]!, REPAIR_S / 2, 'random(all, 100%)')).toBeGreaterThan(0.05);
 });

@@ -24,11 +24,17 @@ export function log(session: Session, command: readonly string[], reply: Reply):
   const { host, socket } = session;
   if (!host.isLogging || HANDSHAKE.test(command[0]!)) return;
   const changes = shortened(changing.get(session)?.join('; ') ?? 'no change', CHANGES_LENGTH_MAX);
-  changing.delete(session);
+  const hasChanged = changing.delete(session);
   const action = `runs ${textOf(command)}`;
   const shown = /^eval/i.test(command[0]!) ? `runs ${scriptOf(command)} (${changes})` : action;
   const text = `${shown}: ${shortened(describe(reply), REPLY_LENGTH_MAX)}`;
-  host.log({ text, action, level: 'effect', from: socket.peer });
+  host.log({
+    text,
+    action,
+    level: 'effect',
+    hasNoEffect: shown !== action && !hasChanged,
+    from: socket.peer,
+  });
 }
 
 const scriptOf = ([, , keys, first]: readonly string[]): string =>

@@ -1,6 +1,7 @@
 /**
  * Builds a key-value store on a consensus protocol, with the same operations, measures and server parameters as Raft.
  */
+
 import {
   electsLeader,
   type Model,
@@ -15,6 +16,7 @@ import { fencedBy } from '../../kit/fencing.js';
 import { entriesOf, machineEntries, OPERATIONS } from '../../kit/key-value.js';
 import { leaderSelectors } from '../../kit/leaders.js';
 import { majorityOf } from '../../kit/majority.js';
+import { PROTOCOL_STATE } from '../../kit/protocol-state.js';
 import { measureElections } from '../../kit/raft/monitor/measures.js';
 import { measures } from '../../kit/raft/types.js';
 import { withReplay } from '../../kit/replayed-log.js';
@@ -47,6 +49,7 @@ export function replicatedStore<T extends Monitored & { readonly state: Replica 
     measures: { failover: measures.failover },
     traits: [fencedBy('fencing'), electsLeader(true)],
     rules: ['agreement'],
+    protocolState: PROTOCOL_STATE,
     selectors: leaderSelectors(term),
     entries: machineEntries,
     contents: ({ machine }: Replica) => entriesOf(machine),

@@ -4,6 +4,9 @@ import { count, flag, list, number, oneOf, record, type TypeOf, text, texts } fr
 /** The most steps that a chain lists. A run with more operations than this is too large for a whole chain. */
 export const STEPS_MAX = 60;
 
+/** With its number and time, a step of this length fills a line of 120 columns. */
+export const STEP_LENGTH_MAX = 105;
+
 const message = record('A message that the step receives, or that it sends and that never arrives.', {
   from: text('The sender.'),
   to: text('The receiver.'),
@@ -18,6 +21,7 @@ const step = record('One event, or several events of the same kind. Steps are nu
   time_s: number('Time of the first event.'),
   nodes: texts('The nodes at which it happens.'),
   text: text('The event, the changes of state and the messages sent, as a sentence.'),
+  line: text('The step in one line. Present for the steps that a terminal lists.').exactOptional(),
   event: text('The event without the content of its message.'),
   effect: text('The changes of state, or else the content of the message. May be empty.'),
   isWitness: flag('Whether the violation shows in this step.'),

@@ -1,8 +1,8 @@
 /**
  * The causal chain of a violation: the steps that precede it, with repetitions folded.
  *
- * The run is repeated with a journal. As in TLC and fast-check, the counterexample is shown whole, and shrinking keeps it
- * short. Nothing here depends on a particular protocol.
+ * The run is repeated with a journal. A report has each step in full, and a terminal the most important ones in one line
+ * each. Nothing here depends on a particular protocol.
  */
 import { linearizableObject } from '../../analysis/check/linearizable-object.js';
 import { type Chain, STEPS_MAX } from '../../analysis/results/chain.js';
@@ -160,7 +160,7 @@ function faultEntries(
       });
       const effect = violation ? fault.text : byProcesses(fault.text, record);
       const entry = (at: Instant, event: string) =>
-        noteAt(at, fault.incidental ? 'unrelated' : 'own', event, effect, nodes);
+        noteAt(at, fault.incidental ? 'unrelated' : 'disputed', event, effect, nodes);
       const hasEnded = fault.to > fault.from && fault.to < to;
       return [entry(fault.from, 'fault begins'), ...(hasEnded ? [entry(fault.to, 'fault ends')] : [])];
     });

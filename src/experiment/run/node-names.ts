@@ -18,7 +18,7 @@ export type Nodes = readonly {
   readonly name: string;
   readonly group: {
     readonly members: readonly NodeId[];
-    readonly model: unknown;
+    readonly model: { readonly protocolState?: readonly string[] } | undefined;
     readonly changes?: unknown;
   };
 }[];

@@ -64,7 +64,8 @@ export function explain(
   const cause = timeline?.explanation ?? reason ?? observed;
   return compose([
     lines(title, ''),
-    lines(cause),
+    // Beside the steps, the context of a stale read says all that the checker would.
+    !listsEvents && timeline?.anomaly === 'stale read' ? [] : lines(cause),
     when,
     lines(timeline?.context ?? ''),
     listsEvents ? eventLines(run.record, evaluation.window) : [],

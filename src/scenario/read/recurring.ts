@@ -5,6 +5,7 @@ import type { Node } from '../../language/document.js';
 import type { QuantityProblem } from '../../language/quantity.js';
 import type { ParseContext } from '../../language/section.js';
 import { hasRate } from '../../sim/faults/read.js';
+import { isListener } from '../../sim/workload/client-group.js';
 import type { Expectation } from '../expectations/index.js';
 import { indicatorOf, indicatorsOf } from '../recurring.js';
 import type { Scenario } from '../scenario.js';
@@ -40,16 +41,18 @@ export function checkRecurring(context: ParseContext, root: Node, scenario: Scen
           hint: `with mtbf, Foretell simulates single failures and adds up their failed or late operations over the duration, which cannot decide this expectation; ${each.kind === 'bound' && !each.station ? 'add "outside faults", or ' : ''}check it in a file whose fault has a time`,
         });
   const indicators = indicatorsOf(scenario);
-  const changing = scenario.clients.filter(
-    ({ name, arrivals, from, maxOperations, script, schedule }) =>
-      ['profile', 'trace'].includes(arrivals.kind) ||
-      (arrivals.kind === 'closed' && indicators.some(({ of }) => of === name)) ||
-      from > 0 ||
-      maxOperations < Infinity ||
-      script ||
-      schedule ||
-      scenario.timing!.ending.includes(name),
-  );
+  const changing = scenario.clients
+    .filter((group) => !isListener(group))
+    .filter(
+      ({ name, arrivals, from, maxOperations, script, schedule }) =>
+        ['profile', 'trace'].includes(arrivals.kind) ||
+        (arrivals.kind === 'closed' && indicators.some(({ of }) => of === name)) ||
+        from > 0 ||
+        maxOperations < Infinity ||
+        script ||
+        schedule ||
+        scenario.timing!.ending.includes(name),
+    );
   for (const path of scenario.clients.length === 0
     ? ['clients']
     : changing.map(({ name }) => `clients.${name}`))

@@ -1,4 +1,5 @@
 /** Describes the steps of a causal chain in sentences. */
+
 import { formatDuration } from '../../../analysis/format.js';
 import type { ChainStep } from '../../../analysis/results/chain.js';
 import { groupedBy } from '../../../kernel/collect.js';
@@ -8,23 +9,29 @@ import type { Reply, Request } from '../../../model/message.js';
 import { type Flight, isLost, messageOf } from '../../../sim/journal/step.js';
 import { type Naming, nameIn, nodeNames } from '../../run/node-names.js';
 import { changesText } from './changes-text.js';
+import type { IsDisputed } from './disputed.js';
 import { repetitionText } from './entry.js';
 import type { Facts } from './facts.js';
 import type { Fold } from './fold.js';
 import { isClock } from './leaves.js';
 import { lostText, type Premature, syncText } from './losses.js';
 import type { Merged } from './merge.js';
+import { oneLine, withinLength } from './one-line.js';
 import { eventText, fateText, sentTexts } from './step-text.js';
 import { contentText } from './value-text.js';
 import type { Witnesses } from './witnesses.js';
 
 export interface Scene extends Naming {
   readonly facts: Facts;
+  readonly isDisputed: IsDisputed;
+  /** The steps that first store the values that a violated rule names. */
+  readonly origins: readonly Merged[];
   readonly witnesses: Witnesses;
   /** All messages of the period. */
   readonly flights: readonly Flight[];
   readonly crashes: readonly Merged[];
-  readonly premature: ReadonlyMap<Flight, Premature> /** The requests of the period, by id. */;
+  readonly premature: ReadonlyMap<Flight, Premature>;
+  /** The requests of the period, by id. */
   readonly requests: ReadonlyMap<number, Flight>;
   /** The time of the violation. */
   readonly end: Instant;
@@ -53,6 +60,7 @@ export function describe(fold: Fold, line: number, scene: Scene): ChainStep {
   const changed = lostText(first, own) || changesText(changes, own);
   const repeats = fold.filter((step) => step === first || !firsts.includes(step));
   const repeated = repetitionText(repeats, isPlural ? '' : changesText(fold.at(-1)!.changes, own));
+  const times = repeats.length > 1 ? ` [${repeats.length} times]` : '';
   const sends = sendsOf(first, sent, scene).map((text) => `${isPlural ? 'send' : 'sends'} ${text}`);
   const effects = [changed, ...sends].filter((text) => text !== '');
   const early = sent.find((flight) => scene.premature.get(flight)?.isReply);
@@ -69,12 +77,16 @@ export function describe(fold: Fold, line: number, scene: Scene): ChainStep {
       answer === undefined
         ? `${event(false)}${circumstances(first, line, scene)}${effects.length === 0 ? '' : `: ${effects.join('; ')}`}${onset}${repeated}`
         : `${event(true)}: ${answer}${repeated}`,
+    line:
+      answer === undefined
+        ? oneLine(first, names, sent, onset + times, scene)
+        : withinLength(`${event(true)}: ${answer}${times}`),
     event: event(true),
     effect: (
       (answer ?? [changed || content, early && earlyText(early, sent, scene)].filter(Boolean).join('; ')) +
       repeated
     ).trim(),
-    isWitness,
+    isWitness: isWitness || scene.origins.includes(first),
     isFault: false,
     messages: [...received, ...[...lost.values()].map((all) => all[0]!)].map((flight) => ({
       from: nameIn(scene, flight.from, flight),

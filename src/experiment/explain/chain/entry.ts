@@ -1,19 +1,23 @@
 /** The entries of a counterexample, and what is omitted if there are too many. */
+
 import { formatCount, formatStepTime } from '../../../analysis/format.js';
 import { type Chain, type ChainStep, STEPS_MAX } from '../../../analysis/results/chain.js';
 import type { Instant } from '../../../kernel/time.js';
+import { withinLength } from './one-line.js';
 
 /**
  * How an entry is connected with the violation. If a counterexample is too long, the last scope is omitted first.
  *
  * - `marked`: the violation, a crash, a restart, or a difference from the passing run.
- * - `own`: other faults, and the work of the operations or on the rows that the violation names.
+ * - `disputed`: other faults, the steps that store or carry the values of the violation, and the senders to marked steps.
+ * - `own`: the work of the operations or on the rows that the violation names.
  * - `related`: other work on the same keys, and work that belongs to no key.
+ * - `without effect`: other steps that change no protocol state and send no response.
  * - `idle`: periodic work without an effect, such as heartbeats and empty polls. Beside SQL statements, also the HTTP
  *   exchanges of other operations.
  * - `unrelated`: work on other keys.
  */
-const SCOPES = ['marked', 'own', 'related', 'idle', 'unrelated'] as const;
+const SCOPES = ['marked', 'disputed', 'own', 'related', 'without effect', 'idle', 'unrelated'] as const;
 export type Scope = (typeof SCOPES)[number];
 
 /** What a node did, in a form that can be compared between two runs. */
@@ -21,7 +25,8 @@ export interface Action {
   readonly at: Instant;
   /** The node and its input. */
   readonly event: string;
-  readonly outcome: string;
+  /** Its changes and messages, or its result. */
+  readonly outcome: readonly string[];
 }
 
 /** One step, or several that are folded into one line. */
@@ -34,35 +39,41 @@ export interface Entry {
   describe(numberOf: (entry: Entry | undefined) => number): ChainStep;
 }
 
+/** A terminal lists at most this many steps. Those without an effect only fill a short list. */
+const SCREEN = { stepsMax: 32, filledTo: 18 };
+
 /** Describes all entries, or `STEPS_MAX` of them. `differences` has the marks from the passing run. */
 export function described(entries: readonly Entry[], differences: ReadonlyMap<Entry, string>): Chain {
-  const shown = shownIndexes(entries.map((entry) => (differences.has(entry) ? 'marked' : entry.scope)));
+  const scopes = entries.map((entry) => (differences.has(entry) ? 'marked' : entry.scope));
+  const ranked = byImportance(scopes);
+  const shown = ranked.slice(0, STEPS_MAX).sort((a, b) => a - b);
+  const effective = scopes.filter((scope) => SCOPES.indexOf(scope) < SCOPES.indexOf('without effect')).length;
+  const onScreen = ranked.slice(0, Math.min(SCREEN.stepsMax, Math.max(SCREEN.filledTo, effective)));
   const numbers = new Map<Entry | undefined, number>(shown.map((index, i) => [entries[index], i + 1]));
   return shown.map((index, i) => {
     const omittedBefore = index - (shown[i - 1] ?? -1) - 1;
     const difference = differences.get(entries[index]!);
+    const { line, ...step } = entries[index]!.describe((entry) => numbers.get(entry) ?? 0);
     return {
-      ...entries[index]!.describe((entry) => numbers.get(entry) ?? 0),
+      ...step,
+      ...(onScreen.includes(index) && { line: line ?? withinLength(step.text) }),
       ...(difference !== undefined && { difference }),
       ...(omittedBefore > 0 && { omittedBefore }),
     };
   });
 }
 
-/** Within a scope, the entries nearest to a marked one are kept. So is the last entry. */
-function shownIndexes(scopes: readonly Scope[]): number[] {
+/** The indexes by scope, and then by their distance from a marked entry. The last entry counts as marked. */
+function byImportance(scopes: readonly Scope[]): number[] {
   const all = [...scopes.keys()];
-  if (all.length <= STEPS_MAX) return all;
   const levels = scopes.map((scope) => SCOPES.indexOf(scope)).with(-1, 0);
   const distances = levels.map((level) => (level === 0 ? 0 : all.length));
   for (const order of [all, all.toReversed()])
     for (let i = 1; i < order.length; i++)
       distances[order[i]!] = Math.min(distances[order[i]!]!, distances[order[i - 1]!]! + 1);
   return all
-    .filter((i) => SCOPES[levels[i]!] !== 'unrelated')
-    .sort((a, b) => levels[a]! - levels[b]! || distances[a]! - distances[b]! || b - a)
-    .slice(0, STEPS_MAX)
-    .sort((a, b) => a - b);
+    .filter((i) => all.length <= STEPS_MAX || SCOPES[levels[i]!] !== 'unrelated')
+    .sort((a, b) => levels[a]! - levels[b]! || distances[a]! - distances[b]! || b - a);
 }
 
 /** The note on a line that stands for several steps. `lastEffect` is what the last of them did. */

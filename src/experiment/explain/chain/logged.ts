@@ -1,4 +1,5 @@
 /** The entries of a counterexample in a scenario with programs: HTTP exchanges, commands, console output and exceptions. */
+
 import { formatDuration } from '../../../analysis/format.js';
 import type { Operation } from '../../../analysis/history/history.js';
 import type { ChainStep } from '../../../analysis/results/chain.js';
@@ -9,8 +10,11 @@ import type { NodeId } from '../../../model/message.js';
 import type { Origin } from '../../../model/program.js';
 import type { Subject } from '../../run/job.js';
 import { type Nodes, processOn } from '../../run/node-names.js';
+import { wordsIn } from './disputed.js';
 import { type Action, comparable, type Entry, repetitionText, type Scope } from './entry.js';
+import { leavesOf } from './leaves.js';
 import type { Line } from './model-log.js';
+import type { SqlLine } from './statements.js';
 import { culpritOf, isSql, ownStatements, statementStep, transactionsIn, writesOf } from './statements.js';
 
 /** @param all the lines up to the violation, in time order */
@@ -34,7 +38,7 @@ export function loggedEntries(subject: Subject, all: readonly Line[], nodes: Nod
     transactionsIn(lines).flatMap((unit) => unit.map((line) => [line, unit] as const)),
   );
   const unitOf = (line: Line) => units.get(line) ?? [line];
-  const scopeOf = scopes(lines, involved, subject.transaction?.row, unitOf);
+  const scopeOf = scopes(lines, involved, subject, unitOf);
   const entryOf = new Map<Line | undefined, Entry>();
   return foldedLines(lines, witnesses, unitOf).map((fold) => {
     const line = fold[0]!;
@@ -65,22 +69,34 @@ export function loggedAction({ at, node, text, action = text, sql }: Line, nodes
   return {
     at,
     event: `${nodes[node]!.name.split('/')[0]} ${event}`,
-    outcome: sql === undefined ? text : sql.result || 'ok',
+    outcome: [sql === undefined ? text : sql.result || 'ok'],
   };
 }
+
+const VALUE_LENGTH_MIN = 3;
 
 function scopes(
   lines: readonly Line[],
   involved: ReadonlySet<Line>,
-  row: string | undefined,
+  { transaction, operations }: Subject,
   unitOf: (line: Line) => readonly Line[],
 ): (line: Line) => Scope {
-  const own = new Set([...involved, ...ownStatements(transactionsIn(lines), involved, row)]);
+  const own = new Set([...involved, ...ownStatements(transactionsIn(lines), involved, transaction?.row)]);
+  // A short number occurs in too many lines to identify anything.
+  const values = leavesOf([
+    JSON.parse(transaction?.row ?? '{}'),
+    operations.map(({ operation }) => [operation.input, operation.output]),
+  ])
+    .map(([, value]) => String(value))
+    .filter((value) => value.length >= VALUE_LENGTH_MIN);
+  const carries = ({ text }: Line) => wordsIn(text).some((word) => values.includes(word));
   const hasSql = [...own].some(isSql);
   const origins = new Set([...involved].flatMap(({ origin }) => origin ?? []));
   const keys = new Set([...own].flatMap(({ origin }) => (origin ? JSON.stringify(origin.key) : [])));
   return (line) => {
-    if (own.has(line)) return 'own';
+    if (line.hasNoEffect) return 'without effect';
+    if (own.has(line)) return line.sql || line.level === 'effect' || carries(line) ? 'disputed' : 'own';
+    if (carries(line)) return 'disputed';
     const unit = unitOf(line);
     const { origin } = unit[0]!;
     if (origin === undefined) return unit.every(({ sql }) => sql && !sql.hasRows) ? 'idle' : 'related';
@@ -165,7 +181,12 @@ function witnessesOf(subject: Subject, lines: readonly Line[], nodes: Nodes) {
     violation &&
     lines.findLast(({ level, node }) => level === 'exception' && nodes[node]!.name === violation.node);
   const named = exception ?? culpritOf(subject, lines, nodes);
-  if (named) return { involved: new Set([named]), witnesses: new Set<Line | undefined>([named]) };
+  if (named) {
+    // A commit says nothing about the rows that it has committed.
+    const transaction = transactionsIn(lines).find((each) => each.includes(named as SqlLine)) ?? [];
+    const writes = transaction.filter(({ sql }) => sql.isWrite && sql.hasRows);
+    return { involved: new Set([named]), witnesses: new Set<Line | undefined>([named, ...writes]) };
+  }
   const groups = operations.map(({ operation }) => linesOf(operation, lines));
   // An operation that is still in progress is shown by its start.
   const marked = groups.map((group, i) =>

@@ -1,4 +1,5 @@
 /** The entries of a counterexample in a scenario of models: the steps in the causal past of the violation. */
+
 import type { Instant } from '../../../kernel/time.js';
 import type { NodeId, Reply, Request } from '../../../model/message.js';
 import { type Flight, messageOf, type Step } from '../../../sim/journal/step.js';
@@ -6,13 +7,16 @@ import type { Subject } from '../../run/job.js';
 import { learn, type Naming, type Nodes, nodeNames, processOn } from '../../run/node-names.js';
 import { changesText } from './changes-text.js';
 import { describe, type Scene } from './describe.js';
+import { disputedIn, leavesOfStep, originsIn, storedBy } from './disputed.js';
 import { type Action, comparable, type Entry, type Scope } from './entry.js';
-import { type Facts, factsOf } from './facts.js';
+import { factsOf, isLate } from './facts.js';
 import { folded } from './fold.js';
 import { isClock, leavesOf } from './leaves.js';
 import { prematureIn } from './losses.js';
 import { isEqual, type Merged, merged } from './merge.js';
+import { protocolChanges, protocolFieldsOf } from './protocol-state.js';
 import { eventText, sentTexts } from './step-text.js';
+import { changeTexts, withRanges } from './value-text.js';
 import { type Witnesses, witnessesOf } from './witnesses.js';
 
 export function modelEntries(subject: Subject, steps: readonly Step[], nodes: Nodes): Entry[] {
@@ -28,7 +32,15 @@ export function modelEntries(subject: Subject, steps: readonly Step[], nodes: No
   const isImplied = ({ event, sent }: Merged) =>
     (event.kind === 'send' || event.kind === 'start') &&
     sent.every((each) => each.from === each.to || (arrived.has(each) && !facts.isDelayed(each)));
-  const alone = new Set(witnesses.steps);
+  const isDisputed = disputedIn(subject, all);
+  const origins =
+    subject.violation && !witnesses.condition
+      ? originsIn(
+          past.map((step) => ({ ...step, changes: protocolChanges(step, nodes) })),
+          isDisputed,
+        ).map(({ id }) => byId.get(id)!)
+      : [];
+  const alone = new Set([...witnesses.steps, ...origins]);
   const shown = past.filter((step) => alone.has(step) || !isImplied(step));
   const folds = folded(shown, alone, facts, (step) =>
     comparable(eventText(step, naming) + outcomeOf(step, naming)),
@@ -36,6 +48,8 @@ export function modelEntries(subject: Subject, steps: readonly Step[], nodes: No
   const scene: Omit<Scene, 'lineOf' | 'isShown'> = {
     ...naming,
     isImportant: (item) => leavesOf(item).some(([, value]) => witnesses.values.has(value)),
+    isDisputed,
+    origins,
     facts,
     witnesses,
     end: subject.aftermathTo ?? subject.to,
@@ -48,7 +62,7 @@ export function modelEntries(subject: Subject, steps: readonly Step[], nodes: No
     ),
     premature: prematureIn(past, byId),
   };
-  const scopes = scopesOf(all, subject, witnesses, facts);
+  const scopes = scopesOf(all, subject, scene);
   const entryOf = new Map<Merged | Flight | undefined, Entry>();
   return folds.map((fold) => {
     const first = fold[0]!;
@@ -80,25 +94,32 @@ export const modelActions = (steps: readonly Step[], nodes: Nodes): Action[] =>
 /** It uses no names that were learnt from the run, because another run may teach other ones. */
 const actionOf = (step: Merged, nodes: Nodes): Action => ({
   at: step.at,
-  event: `${step.node} ${eventText(step, { nodes })}`,
-  outcome: outcomeOf(step, { nodes }),
+  event: `${step.node} ${eventText(step, { nodes }, { isBrief: protocolFieldsOf(step.node, nodes) !== undefined })}`,
+  outcome: [
+    ...withRanges(protocolChanges(step, nodes))
+      .filter((each) => !isClock(each))
+      .flatMap((each) => changeTexts([each], nodeNames({ nodes }, step.node))),
+    ...sendsOf(
+      step,
+      { nodes },
+      ({ message }) => message.kind === 'reply' || protocolFieldsOf(step.node, nodes) === undefined,
+    ),
+  ],
 });
 
 /** The changes and the messages of a step, without timestamps and without what the network did. */
-function outcomeOf({ node, changes, sent }: Merged, naming: Naming): string {
+function outcomeOf(step: Merged, naming: Naming): string {
   const changed = changesText(
-    changes.filter((each) => !isClock(each)),
-    nodeNames(naming, node),
+    step.changes.filter((each) => !isClock(each)),
+    nodeNames(naming, step.node),
   );
+  return [changed, ...sendsOf(step, naming, () => true)].join('; ');
+}
+
+function sendsOf({ sent }: Merged, naming: Naming, isDetailed: (flight: Flight) => boolean): string[] {
   // The processes of clients may have other numbers in another run.
   const processOf = (id: NodeId) => (naming.nodes[id]!.group.model === undefined ? 'the client' : undefined);
-  const sends = sentTexts(
-    sent,
-    { ...naming, processOf },
-    () => true,
-    () => '',
-  ).map((text) => `sends ${text}`);
-  return [changed, ...sends].filter(Boolean).join('; ');
+  return sentTexts(sent, { ...naming, processOf }, isDetailed, () => '').map((text) => `sends ${text}`);
 }
 
 function namingOf(all: readonly Merged[], nodes: Nodes): Naming {
@@ -126,7 +147,10 @@ function pastOf(all: readonly Merged[], { observed }: Witnesses): Merged[] {
 }
 
 /** A step serves the request that it handles, or else that of the step that caused it. */
-function scopesOf(all: readonly Merged[], { operations }: Subject, witnesses: Witnesses, facts: Facts) {
+function scopesOf(all: readonly Merged[], { operations }: Subject, scene: Omit<Scene, 'lineOf' | 'isShown'>) {
+  const { witnesses, origins, facts, nodes, isDisputed } = scene;
+  const marked = new Set([...witnesses.steps, ...origins]);
+  const senders = new Set([...marked].flatMap(({ source }) => [source, source?.source]));
   const isOfOtherKey = ({ key }: Request) =>
     key != null &&
     operations.length > 0 &&
@@ -142,8 +166,22 @@ function scopesOf(all: readonly Merged[], { operations }: Subject, witnesses: Wi
       (witnesses.requests.has(request.id) ? 'own' : isOfOtherKey(request) ? 'unrelated' : 'related');
     const scope = (event.kind !== 'timer' && served.get(source)) || ofRequest;
     if (scope !== undefined) served.set(step, scope);
-    const isMarked = witnesses.steps.includes(step) || event.kind === 'crash' || event.kind === 'restart';
-    scopes.set(step, isMarked ? 'marked' : facts.isIdle(step) ? 'idle' : (scope ?? 'related'));
+    const changes = facts.isQuiet(step) ? [] : protocolChanges(step, nodes);
+    const hasEffect =
+      changes.length > 0 ||
+      isLate(step, facts) ||
+      sent.some((each) => each.message.kind === 'reply' || scene.premature.has(each));
+    const scopeOf = (): Scope => {
+      if (marked.has(step) || event.kind === 'crash' || event.kind === 'restart') return 'marked';
+      if (senders.has(step)) return 'disputed';
+      if (facts.isIdle(step)) return 'idle';
+      if (scope === 'unrelated') return scope;
+      // Nearly every message carries a term that a rule names, but few carry a value.
+      const leaves =
+        witnesses.values.size > 0 ? leavesOfStep({ ...step, changes }) : changes.flatMap(storedBy);
+      return leaves.some(isDisputed) ? 'disputed' : hasEffect ? (scope ?? 'related') : 'without effect';
+    };
+    scopes.set(step, scopeOf());
   }
   return scopes;
 }

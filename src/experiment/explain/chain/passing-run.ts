@@ -39,9 +39,10 @@ export function differencesOf(
     const found = passing ? firstDifferences(entries, passing) : [];
     if (found.length === 0) continue;
     return new Map(
-      found.map(({ entry, other }, i) => {
-        const outcome = other?.outcome ? `has this outcome: ${other.outcome}` : 'has no effect';
-        const there = `In the passing run, this step ${other ? outcome : 'does not occur in this form'}.`;
+      found.map(({ entry, outcomes }, i) => {
+        const there = outcomes
+          ? differenceText(...outcomes)
+          : 'There, this step does not occur in this form.';
         return [entry, i === 0 ? `${change}, the run passes. ${there}` : there];
       }),
     );
@@ -49,18 +50,34 @@ export function differencesOf(
   return new Map();
 }
 
+type Outcomes = readonly [failing: Action['outcome'], passing: Action['outcome']];
+
+function differenceText(...[failing, passing]: Outcomes): string {
+  const only = (own: Action['outcome'], other: Action['outcome']) =>
+    own.filter((part) => !other.map(comparable).includes(comparable(part))).join(', ');
+  const extra = only(passing, failing);
+  if (extra === '') return `There, this step lacks: ${only(failing, passing)}.`;
+  return `There, this step has ${only(failing, passing) ? 'instead' : 'in addition'}: ${extra}.`;
+}
+
 function firstDifferences(entries: readonly Entry[], passing: readonly Action[]) {
   const byEvent = groupedBy(passing, ({ event }) => comparable(event));
   const matched = new Set<Action | undefined>();
-  const found: { readonly entry: Entry; readonly other?: Action }[] = [];
+  const found: { readonly entry: Entry; readonly outcomes?: Outcomes }[] = [];
   for (const entry of entries)
     for (const { at, event, outcome } of entry.actions()) {
       const alike = (byEvent.get(comparable(event)) ?? []).filter((each) => !matched.has(each));
-      const same = alike.find((each) => comparable(each.outcome) === comparable(outcome));
+      const same = alike.find(
+        (each) => comparable(each.outcome.toSorted().join()) === comparable(outcome.toSorted().join()),
+      );
       matched.add(same);
       if (same !== undefined) continue;
       const other = greatest(alike, (each) => -Math.abs(each.at - at));
-      if (other !== undefined) return [...found.filter((each) => each.entry !== entry), { entry, other }];
+      if (other !== undefined)
+        return [
+          ...found.filter((each) => each.entry !== entry),
+          { entry, outcomes: [outcome, other.outcome] as const },
+        ];
       if (found.length === 0) found.push({ entry });
     }
   return found;

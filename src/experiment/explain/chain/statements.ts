@@ -1,10 +1,12 @@
 /** The SQL statements of a counterexample: the transactions on the violating rows, and the text of a statement. */
+
 import type { Operation } from '../../../analysis/history/history.js';
 import type { ChainStep } from '../../../analysis/results/chain.js';
 import { groupedBy } from '../../../kernel/collect.js';
 import type { Subject } from '../../run/job.js';
 import type { Nodes } from '../../run/node-names.js';
 import type { Line } from './model-log.js';
+import { withinLength } from './one-line.js';
 
 export type SqlLine = Line & Required<Pick<Line, 'sql'>>;
 type Transaction = readonly SqlLine[];
@@ -86,6 +88,7 @@ export function statementStep(
     time_s: at / 1e9,
     nodes: [name],
     text: `${title}: ${sql.statement}${ending}`,
+    line: withinLength(`${nodes[from ?? node]!.name} #${sql.connection}: ${sql.statement}${ending}`),
     event: `connection ${sql.connection}: ${sql.statement}`,
     effect: (effect + note).trim(),
     column: { title, text: `${sql.hasWaited ? '(continues)' : sql.statement}${ending}` },

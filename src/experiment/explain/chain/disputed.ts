@@ -1,0 +1,74 @@
+/** Finds the values of a violation in states and messages. Small numbers occur everywhere, so their fields must fit too. */
+
+import { groupedBy } from '../../../kernel/collect.js';
+import type { Change } from '../../../sim/journal/step.js';
+import { messageOf } from '../../../sim/journal/step.js';
+import type { Subject } from '../../run/job.js';
+import { type Leaf, leavesOf, shapeOf } from './leaves.js';
+import type { Merged } from './merge.js';
+import { isOperation } from './value-text.js';
+
+export type IsDisputed = (leaf: Leaf) => boolean;
+
+export const storedBy = ({ path, after }: Change): Leaf[] => leavesOf(after, shapeOf(path).split('.').at(-1));
+
+export const leavesOfStep = (step: Merged): Leaf[] => [
+  ...step.changes.flatMap(storedBy),
+  ...[messageOf(step), ...step.sent.map(({ message }) => message)].flatMap((message) => leavesOf(message)),
+];
+
+/** The names and numbers in the explanation of a violation. */
+export const wordsIn = (text: string): string[] => text.match(/[\w/-]+(?:\.\d+)?/g) ?? [];
+
+export function disputedIn({ violation, operations }: Subject, all: readonly Merged[]): IsDisputed {
+  const words = wordsIn(violation?.explanation ?? '');
+  const named = new Set([
+    ...words,
+    ...operations
+      .flatMap(({ operation }) => leavesOf([operation.input, operation.output]))
+      .map(([, value]) => String(value)),
+  ]);
+  const written = new Set(
+    all
+      .flatMap(({ sent }) =>
+        sent.flatMap(({ message }) => (isOperation(message) ? leavesOf(message.value) : [])),
+      )
+      .map(([, value]) => value),
+  );
+  // A field holds data if it has no number that no client wrote.
+  const counters = new Set(
+    all
+      .flatMap(leavesOfStep)
+      .flatMap(([field, value]) =>
+        typeof value === 'number' && value !== 0 && !written.has(value) ? field : [],
+      ),
+  );
+  const isNamedWithField = ([field, value]: Leaf) =>
+    words.some((word, i) => word === field && words[i + 1] === String(value));
+  return (leaf) => {
+    const [field, value] = leaf;
+    if (!named.has(String(value))) return false;
+    return (
+      typeof value === 'string' ||
+      field === 'value' ||
+      isNamedWithField(leaf) ||
+      (written.has(value) && !counters.has(field))
+    );
+  };
+}
+
+const ORIGINS_MAX = 6;
+
+/** The steps that first store a disputed value in each place of a state. */
+export function originsIn(steps: readonly Merged[], isDisputed: IsDisputed): Merged[] {
+  const stores = steps.flatMap((step) =>
+    step.changes.flatMap((change) =>
+      storedBy(change)
+        .filter(isDisputed)
+        .map(([, value]) => ({ step, place: `${shapeOf(change.path)} ${value}` })),
+    ),
+  );
+  return [
+    ...new Set(Array.from(groupedBy(stores, ({ place }) => place).values(), ([first]) => first!.step)),
+  ].slice(0, ORIGINS_MAX);
+}

@@ -1,0 +1,171 @@
+/** Fits a step on one line. If the room is short, the least important of its fields, changes and messages give way. */
+
+import { STEP_LENGTH_MAX } from '../../../analysis/results/chain.js';
+import { groupedBy } from '../../../kernel/collect.js';
+import type { Message, NodeId } from '../../../model/message.js';
+import { isObject } from '../../../sim/journal/mirror.js';
+import type { Change, Flight } from '../../../sim/journal/step.js';
+import { isLost, messageOf } from '../../../sim/journal/step.js';
+import { nameIn, nodeNames } from '../../run/node-names.js';
+import type { Scene } from './describe.js';
+import { storedBy } from './disputed.js';
+import { isClock, leavesOf } from './leaves.js';
+import { lostText } from './losses.js';
+import type { Merged } from './merge.js';
+import { protocolChanges, protocolFieldsOf, protocolPart } from './protocol-state.js';
+import { eventText } from './step-text.js';
+import { changeTexts, contentText, valueText, withRanges } from './value-text.js';
+
+interface Piece {
+  readonly text: string;
+  readonly weight: number;
+}
+
+const WEIGHT = { repeated: 0, clock: 1, content: 2, sent: 3, field: 4, change: 5, disputed: 6, outcome: 7 };
+const PIECE_LENGTH_MAX = 52;
+
+const piece = (text: string, weight: number): Piece => ({
+  text: withinLength(text, PIECE_LENGTH_MAX),
+  weight,
+});
+
+/** Cuts out the middle of a long text, because both ends of a statement or a change matter. */
+export function withinLength(text: string, length = STEP_LENGTH_MAX): string {
+  const line = text.replace(/\s+/g, ' ');
+  const head = Math.ceil(0.55 * length);
+  return line.length <= length ? line : `${line.slice(0, head)}…${line.slice(head + 1 - length)}`;
+}
+
+/**
+ * @param subject the nodes at which the step happens
+ * @param ending is always kept
+ */
+export function oneLine(
+  step: Merged,
+  subject: readonly string[],
+  sent: readonly Flight[],
+  ending: string,
+  scene: Scene,
+): string {
+  const isPlural = subject.length > 1;
+  const names = nodeNames(scene, step.node);
+  const own = withRanges(protocolChanges(step, scene.nodes));
+  const lost = lostText(step, names);
+  const changes = lost
+    ? [{ text: lost, weight: WEIGHT.outcome }]
+    : own.map((change) => piece(changeTexts([change], names)[0]!, weightOf(change, scene)));
+  const fields = fieldsOf(step, own, scene);
+  const sends = sendsOf(sent, scene);
+  const kind = messageOf(step)?.kind ?? '';
+  const event = eventText(step, scene, { isBrief: true, isPlural }).replace(
+    /request \{(.*)\}/,
+    (_, operation) => withinLength(operation, PIECE_LENGTH_MAX),
+  );
+  const isLate = step.event.kind === 'receive' && scene.facts.isDelayed(step.event.flight);
+  const kept = new Set<Piece>();
+  const line = () => {
+    const listOf = (pieces: readonly Piece[]) =>
+      [
+        ...pieces.flatMap((each) => (kept.has(each) ? each.text : [])),
+        ...(pieces.some((each) => !kept.has(each) && each.weight > WEIGHT.clock) ? ['…'] : []),
+      ].join(', ');
+    const content = fields.some((each) => kept.has(each)) ? ` {${listOf(fields)}}` : '';
+    const messages = sends.flatMap(([short, long]) =>
+      kept.has(long) ? long.text : kept.has(short) ? short.text : [],
+    );
+    const effects = [
+      listOf(changes),
+      messages.length > 0 && `send${isPlural ? '' : 's'} ${messages.join(', ')}`,
+    ]
+      .filter(Boolean)
+      .join('; ');
+    const head = `${event} `
+      .replace(` ${kind} `, () => ` ${isLate ? 'late ' : ''}${kind}${content} `)
+      .trimEnd();
+    return `${subject.join(', ')} ${head}${effects && `: ${effects}`}${ending}`;
+  };
+  for (const each of [...changes, ...sends.flat(), ...fields].sort((a, b) => b.weight - a.weight)) {
+    kept.add(each);
+    if (line().length > STEP_LENGTH_MAX && kept.size > 1) kept.delete(each);
+  }
+  return withinLength(line());
+}
+
+const weightOf = (change: Change, { isDisputed }: Scene): number =>
+  storedBy(change).some(isDisputed) || typeof change.after === 'string'
+    ? WEIGHT.disputed
+    : isClock(change)
+      ? WEIGHT.clock
+      : WEIGHT.change;
+
+function entriesOf(message: Message, node: NodeId, { nodes }: Scene): (readonly [string, unknown])[] {
+  const declared = protocolFieldsOf(node, nodes);
+  return Object.entries(message)
+    .filter(
+      ([name, value]) =>
+        value !== undefined && (declared?.includes(name) ?? !['kind', 'from'].includes(name)),
+    )
+    .map(([name, value]) => [name, protocolPart(value, declared)]);
+}
+
+/** The content of the message that a step handles. */
+function fieldsOf(step: Merged, changes: readonly Change[], scene: Scene): Piece[] {
+  const message = messageOf(step);
+  const names = nodeNames(scene, step.node);
+  if (message === undefined || message.kind === 'request') return [];
+  if (message.kind === 'reply') return [piece(contentText(message, names), WEIGHT.outcome)];
+  const stored = new Set(changes.flatMap(storedBy).map(String));
+  return entriesOf(message, step.node, scene).map(([name, value]) => {
+    const leaves = leavesOf(value, name);
+    const isRepeated = leaves.length > 0 && leaves.every((leaf) => stored.has(String(leaf)));
+    const weight = isRepeated
+      ? WEIGHT.repeated
+      : leaves.some(scene.isDisputed)
+        ? WEIGHT.disputed
+        : isObject(value)
+          ? WEIGHT.content
+          : WEIGHT.field;
+    return piece(`${name}: ${valueText(value, name, names)}`, weight);
+  });
+}
+
+/** A short and a long text for each kind of message. Receivers are named only if their messages fare differently. */
+function sendsOf(sent: readonly Flight[], scene: Scene): (readonly [short: Piece, long: Piece])[] {
+  const remote = sent.filter(({ from, to, isDuplicate }) => from !== to && !isDuplicate);
+  return Array.from(
+    groupedBy(remote, ({ message }) => message.kind),
+    ([kind, flights]) => {
+      const { message, from } = flights[0]!;
+      const names = nodeNames(scene, from);
+      const fateOf = (each: Flight) =>
+        isLost(each)
+          ? 'lost'
+          : scene.premature.has(each)
+            ? 'before its sync'
+            : scene.facts.isDelayed(each)
+              ? 'delayed'
+              : '';
+      const receivers = (some: readonly Flight[]) =>
+        [...new Set(some.map((each) => nameIn(scene, each.to, each)))].join(', ');
+      const fates = [...groupedBy(flights, fateOf)].flatMap(([fate, some]) =>
+        fate === '' ? [] : some.length === flights.length ? fate : `${fate} for ${receivers(some)}`,
+      );
+      const note = fates.length === 0 ? '' : ` (${fates.join(', ')})`;
+      const isCall = kind === 'reply' || kind === 'request';
+      const what = isCall ? withinLength(contentText(message, names), PIECE_LENGTH_MAX) : kind;
+      const content =
+        isCall || flights.some(scene.isShown)
+          ? ''
+          : entriesOf(message, from, scene)
+              .map(([name, value]) => `${name}: ${valueText(value, name, names)}`)
+              .join(', ');
+      return [
+        { text: what + note, weight: isCall || note ? WEIGHT.outcome : WEIGHT.change },
+        {
+          text: `${what}${content ? ` {${content}}` : ` to ${receivers(flights)}`}${note}`,
+          weight: isCall ? WEIGHT.sent : WEIGHT.content,
+        },
+      ] as const;
+    },
+  );
+}
