@@ -6,6 +6,7 @@ import {
   formatCount,
   formatInstant,
   formatMebibytes,
+  formatNines,
   formatRate,
   seedList,
   trimZeros,
@@ -177,7 +178,11 @@ const FORMATS: Readonly<Record<string, (value: number, digits?: number) => strin
 const formatAmount = (value: number, digits?: number): string =>
   Number.isInteger(value) ? formatCount(value) : formatNumber(value, digits);
 
-export const formatterOf = ({ unit }: Pick<MetricResult, 'unit'>) => FORMATS[unit] ?? formatAmount;
+export const formatterOf = ({
+  unit,
+  isOfPeriod,
+}: Pick<MetricResult, 'unit' | 'isOfPeriod'>): ((value: number, digits?: number) => string) =>
+  isOfPeriod ? formatNines : (FORMATS[unit] ?? formatAmount);
 
 /** Whether the value is a worst case that visibly differs from run to run. */
 export function variesByRun(metric: MetricResult): boolean {

@@ -103,5 +103,5 @@ export function missText(budget: ErrorBudget): string {
         : `of ${formatRatio(missChance, 2)}`;
   return target === undefined
     ? ''
-    : `A ${periodNoun(period_s)} exceeds its error budget of ${minutesText(minutesAt(budget, target))} minutes with a probability ${chance}.`;
+    : `At these costs, a ${periodNoun(period_s)} exceeds its error budget of ${minutesText(minutesAt(budget, target))} minutes with a probability ${chance}.`;
 }

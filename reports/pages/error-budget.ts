@@ -9,7 +9,7 @@ import { listed } from '../../src/kernel/text.js';
 import { SECOND } from '../../src/kernel/time.js';
 import { leadBudget, minutesAt, minutesText, missText, notableCauses } from '../charts/error-budget.js';
 import { remark } from './overview.js';
-import { type Block, note, type Remark, right, type Table, table, titled } from './page.js';
+import { type Block, note, only, type Remark, right, type Table, table, titled } from './page.js';
 
 export function budgetTable(budget: ErrorBudget): Table {
   const { target, period_s, mean } = budget;
@@ -22,12 +22,12 @@ export function budgetTable(budget: ErrorBudget): Table {
     [
       'Cause',
       right(`Per ${noun}`),
-      right('Outage each'),
+      right('Each, as full outage'),
       right('Minutes'),
       ...(target === undefined ? [] : [right('Budget')]),
     ],
     [
-      [`all, for ${budget.name}`, '', '', ...cost(minutesAt(budget, mean.value))],
+      [`all, for ${budget.expectation ?? budget.name}`, '', '', ...cost(minutesAt(budget, mean.value))],
       ...notableCauses(budget).map(({ name, episodes, minutes, neverRecovers }) => [
         name,
         episodes > 0 ? formatNumber(episodes, 2) : '',
@@ -69,11 +69,12 @@ export function budgetRemarks(budget: ErrorBudget): Remark[] {
   ];
 }
 
-/** The overview has only the leading budget. */
+/** A page has the leading budget in its overview. */
 export function budgetBlocks(result: Result): Block[] {
   const lead = leadBudget(result);
   if (lead === undefined) return [];
   return [
+    ...only('terminal', titled('Error budget', [budgetTable(lead)])),
     ...result
       .errorBudgets!.filter((each) => each !== lead)
       .flatMap((each) =>

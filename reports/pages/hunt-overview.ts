@@ -25,7 +25,7 @@ import {
   warningsOf,
 } from './hunt-text.js';
 import { furtherRemarks, lostMemoryRemarks, untestedRemarks } from './hunt-untested.js';
-import { command, type Overview, remark, sentence, stopped } from './overview.js';
+import { command, firstSentences, type Overview, remark, sentence, stopped } from './overview.js';
 import type { Check, Remark } from './page.js';
 import { questionText } from './page.js';
 
@@ -112,13 +112,15 @@ function explained({ explanation, minimal }: FailureGroup): Remark[] {
   const isUntested = minimal.tried === 0 && needs.length > 0;
   const doubt = isUntested ? ', so the failure may need none of this' : '';
   const shrunk = [stopped(capital(shrunkText(minimal)) + doubt), ...settingsTexts(minimal, SETTINGS_MAX)];
+  // The steps show the concurrent operations, the roles and the faults, and the details keep the whole texts.
+  const lead = (text: string) => (minimal.chain.length > 0 ? firstSentences(text, 2) : text);
   return [
-    { ...remark('Failure', minimal.explanation), isEssential: true },
+    { ...remark('Failure', lead(minimal.explanation)), isEssential: true },
     {
       ...remark(isUntested ? 'Faults' : 'Cause', `${cause}${caveat} ${shrunk.join(' ')}`),
       isEssential: true,
     },
-    ...(minimal.context === '' ? [] : [remark('Context', minimal.context)]),
+    ...(minimal.context === '' ? [] : [remark('Context', lead(minimal.context))]),
   ];
 }
 

@@ -25,7 +25,7 @@ import {
   shrunkText,
   totalsText,
 } from './hunt-text.js';
-import { command, type ResultPage, remark, resultPage } from './overview.js';
+import { command, firstSentences, type ResultPage, remark, resultPage } from './overview.js';
 import {
   type Block,
   capped,
@@ -81,7 +81,7 @@ export const huntSummary = printed(composeHunt);
 /** Terminal output of a hunt whose failures have yet to be shrunk. `repeat` is the command that repeats the first one. */
 export const foundSummary = (repeat: string) =>
   printed((result: HuntResult, drawn) => {
-    const findings = [remark('Found', result.failures[0]!.explanation)];
+    const findings = [remark('Found', firstSentences(result.failures[0]!.explanation, 1))];
     const steps = [command('Repeat', repeat)];
     return resultPage(result.scenario, { ...huntOverview(result), findings, steps }, drawn, {});
   });

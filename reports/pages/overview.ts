@@ -185,6 +185,9 @@ export const withUnitsJoined = (text: string, space: string): string =>
 /** Ends a text with a full stop. */
 export const stopped = (text: string): string => (/[.?…]$/.test(text) ? text : `${text}.`);
 
+export const firstSentences = (text: string, count: number): string =>
+  text.split(/(?<=\.) (?=[A-Z])/, count).join(' ');
+
 /** Makes a sentence of a text that starts with an ordinary word. Names such as `p99(app)` keep their case. */
 export const sentence = (text: string): string =>
   stopped(

@@ -29,7 +29,7 @@ export function findingsOf(data: ReportData, evidence: string): Remark[] {
   // A trial is not traced, and a guard cuts traces short.
   const isTraced = !phases?.trial && result.reasons.every(({ kind }) => kind !== 'guard');
   const times = isOfLoad && isTraced ? timeRemarks(data) : [];
-  const events = phases ? eventRemarks(phases) : [];
+  const events = phases && !budget ? eventRemarks(phases) : [];
   const causes = [...(isCauseShown ? [remark('Cause', cause.text)] : []), ...causeRemarks(result)];
   const others = [
     ...(uncertainty ? [remark('Inputs', `${uncertainty.text} ${uncertainty.advice ?? ''}`.trim())] : []),

@@ -41,7 +41,7 @@ export function verdictOverview(data: Judged): Overview {
     basis: [
       basisOf(result),
       result.errorBudgets
-        ? 'each with the steady state and one episode of each cause'
+        ? 'each simulates the steady state, and every cause once'
         : result.period && periodText(result.period, result.followUp),
     ]
       .filter(Boolean)

@@ -26,12 +26,15 @@ import type { RecurringFault } from '../../sim/faults/recurring.js';
 import { downShareOf } from '../../sim/faults/recurring.js';
 import type { World } from '../../sim/world/world.js';
 import { ALLOWANCE, ceilingOf, FLOOR, RUN_OVERHEAD, SEEDS, workOf } from '../evaluate/budget.js';
+import { modelWarnings } from '../evaluate/warnings.js';
+import { effectsOf } from '../run/acted.js';
 import type { Episode } from '../run/episodes.js';
 import { hazardOf, scaledTime } from '../run/episodes.js';
 import { isSameData } from '../run/same-data.js';
 import { Run, withFallback } from '../run/simulate.js';
+import { metricsOfRun } from '../run/summary.js';
 import { type Burden, measureCosts } from './costs.js';
-import { type Calm, type EpisodePlan, shortestStageOf } from './episode.js';
+import { type Calm, type Course, type EpisodePlan, shortestStageOf } from './episode.js';
 import { type Part, partsIn } from './parts.js';
 
 /** Failures that have settled. */
@@ -128,7 +131,7 @@ function branchesOf(state: State, faults: readonly RecurringFault[], parts: read
       ({ action }) => !failed.some((each) => isSameData(each.action, action)),
     );
     const [exactly = 0, ...more] = binomial(parts[fault]!, downShareOf(faults[fault]!)).slice(failed.length);
-    const branches = Array.from(groupedBy(left, ({ name }) => name).values(), (alike): Branch => {
+    const branches = Array.from(groupedBy(left, nameWithRole).values(), (alike): Branch => {
       const own = (weight * alike.length) / left.length;
       const rate = (own * exactly * more.length) / mean(faults[fault]!.mtbf);
       return { state, fault, alike, weight: own, rate, share: own * sumOf(more) };
@@ -136,6 +139,16 @@ function branchesOf(state: State, faults: readonly RecurringFault[], parts: read
     weight *= exactly;
     return branches.filter(({ rate }) => rate > 0);
   });
+}
+
+const nameWithRole = ({ name, role }: Part): string => (role ? `${name} (${role})` : name);
+
+function caveatsOf({ scenario, record }: Course<unknown>): Pick<Episode, 'warnings' | 'effects'> {
+  const metrics = metricsOfRun(scenario, record);
+  return {
+    warnings: modelWarnings(scenario, { runs: [record] }),
+    effects: (scenario.unstated ?? []).map((each) => effectsOf(each, record, metrics)),
+  };
 }
 
 /** The probability of each number of failed parts. */
@@ -150,7 +163,7 @@ function binomial(parts: number, down: number): number[] {
 /** Simulates a branch. There is no new state if further failures could add nothing. */
 function follow(branch: Branch, calm: Calm, { faults, period }: Recurring, inspect: Inspect) {
   const { state, fault, alike, rate, weight } = branch;
-  const names = [...state.failures, alike[0]!].map(({ name }) => name);
+  const names = [...state.failures, alike[0]!].map(nameWithRole);
   const uniform = createStreams(calm.options.seed).named(`episodes/${names.join()}`);
   const part = alike[Math.floor(uniform() * alike.length)]!;
   // A random time meets health checks and other periodic work in any phase.
@@ -169,7 +182,8 @@ function follow(branch: Branch, calm: Calm, { faults, period }: Recurring, inspe
   const { failure, repairedAt, end, record, inspected } = courses[0]!;
   const [violation] = courses.flatMap((each) => each.record.violations);
   const episode: Episode = {
-    names,
+    names: failures.length === 1 ? names : failures.map(({ name }) => name).sort(),
+    ...caveatsOf(courses[0]!),
     fault,
     groups: part.groups,
     rate,

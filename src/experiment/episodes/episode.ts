@@ -64,6 +64,7 @@ export interface Course<T> {
   /** The loss from `from` to `end`, in ns of full outage. */
   readonly losses: readonly number[];
   readonly end: Instant;
+  readonly scenario: Scenario;
   readonly record: RunRecord;
   readonly inspected: T;
 }
@@ -104,6 +105,7 @@ export const runEpisode = <T>(calm: Calm, plan: EpisodePlan<T>): Course<T> =>
       unrepaired,
       losses: lossesUntil(end),
       end,
+      scenario: run.scenario(),
       record: run.record(),
       inspected,
     };
@@ -129,6 +131,7 @@ function stagedRun(
     world,
     driver,
     cuts,
+    scenario: () => scenario,
     record: () => record!,
     endFaults: () => run.endFaults(),
     /** Runs one more stage, and then until its operations have ended. */
@@ -196,7 +199,7 @@ function watch(
     );
     if (world.stopped !== undefined) continue;
     stage = next;
-    const isRaised = stage.raised.includes(true);
+    const isRaised = longest === Infinity ? stage.raised.includes(true) : stage.hasExcess;
     if (longest === Infinity && !isRaised && !stage.isGrowing)
       return { ...stage, steadyFrom, knownFor: Infinity };
     const ahead = [...(isRaised ? all : own), stage.fullAt - start].filter(

@@ -13,12 +13,18 @@ import { indicatorsOf } from '../../scenario/recurring.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import { withTimes } from '../../scenario/timing.js';
+import { runningNodes } from '../../sim/world/selector.js';
+import { FLOOR } from '../evaluate/budget.js';
 import { evaluateOverPeriod } from '../evaluate/error-budget.js';
+import type { Effects } from '../run/acted.js';
+import { mayResize } from '../run/constant-load.js';
 import type { Episodes } from '../run/episodes.js';
 import type { RunOptions } from '../run/job.js';
-import { type Models, simulate } from '../run/simulate.js';
+import { rateOf } from '../run/load.js';
+import { type Models, Run, simulate, withFallback } from '../run/simulate.js';
 import type { RunSummary } from '../run/summary.js';
 import { runCombinations } from './combinations.js';
+import type { Calm } from './episode.js';
 import { badIn, periodsBetween, shareOfCounts } from './stage.js';
 
 export function withEpisodes(
@@ -32,30 +38,15 @@ export function withEpisodes(
   if (indicators.length === 0 || record.stopped !== undefined || record.violations.length > 0) return summary;
   const options = { ...common, seed: record.seed, histories: 'needed', isShown: false } as const;
   const loads = loadsOfDay(scenario, record.seed);
-  const all = loads.map(({ clients, ...level }) => {
-    const plain = {
-      ...scenario,
-      clients,
-      expect: [],
-      observe: [],
-      report: [],
-      unstated: [],
-      stopsIfHopeless: false as const,
-    };
-    const steady = withTimes(plain, {}, { recurring: undefined, isChosen: undefined });
-    const own = clients === scenario.clients ? record : simulate(steady, models, options).record;
-    const counts = indicators.map((each) => badIn(own.timeSeries, each, measuredPeriod(scenario)));
-    const rates = counts.map(({ count }) => count / (scenario.duration - scenario.warmUp));
-    const calm = { scenario: steady, models, options, indicators, rates, usual: counts.map(shareOfCounts) };
-    const found = runCombinations(calm, scenario.timing!.recurring!, 1 / loads.length);
-    return { ...level, ...found, counts, events: found.events + (own === record ? 0 : own.events) };
-  });
+  const all = loads.map((load) =>
+    runAtLoad(load, 1 / loads.length, record, { scenario, models, options, indicators }),
+  );
   const episodes: Episodes = {
     steady: indicators.map((_, i) => ({
       share: sumOf(all, ({ weight, counts }) => weight * shareOfCounts(counts[i]!)),
-      operations: all[0]!.counts[i]!.count,
+      operations: Math.round(Math.min(...all.map(({ weight, counts }) => counts[i]!.count / weight))),
     })),
-    parts: all[0]!.parts,
+    parts: all[0]!.parts.map((_, i) => Math.max(...all.map(({ parts }) => parts[i]!))),
     episodes: all.flatMap(({ weight, time, episodes: own, settings }) =>
       own.map((each) => ({
         ...each,
@@ -75,11 +66,83 @@ export function withEpisodes(
   return {
     ...summary,
     episodes,
+    effects: summary.effects?.map((own, i) =>
+      strongest([
+        own,
+        ...episodes.episodes.flatMap(({ names, effects }) => (names.length === 1 ? effects[i]! : [])),
+      ]),
+    ),
     events: summary.events + sumOf(all, ({ events }) => events),
     evaluations: overPeriod(scenario.expect, summary.evaluations),
     informational: overPeriod(scenario.observe, summary.informational),
   };
 }
+
+const strongest = (all: readonly Effects[]): Effects =>
+  Object.fromEntries(all.flatMap((each) => Object.entries(each)).sort(([, a], [, b]) => a - b));
+
+/** @param record is used if it shows the steady state at this load */
+function runAtLoad(
+  { clients, ...load }: LoadOfDay,
+  allowance: number,
+  record: RunRecord,
+  design: Omit<Calm, 'rates' | 'usual'>,
+) {
+  const { scenario, models, options, indicators } = design;
+  const plain: Scenario = {
+    ...scenario,
+    clients,
+    expect: [],
+    observe: [],
+    report: [],
+    stopsIfHopeless: false,
+  };
+  const stated = withTimes(plain, {}, { recurring: undefined, isChosen: undefined });
+  const scaled = mayResize(stated) ? scaledTo({ ...design, scenario: stated }) : undefined;
+  const isKnown = clients === scenario.clients && !scaled;
+  const { warmUp } = scenario;
+  // Errors between failures weigh most, so each load gets its share of the floor.
+  const length =
+    (load.weight * FLOOR.operations * SECOND) /
+    FLOOR.seeds /
+    sumOf(clients, ({ arrivals }) => rateOf(arrivals, 0) ?? 0);
+  const duration = isKnown
+    ? scenario.duration
+    : warmUp + Math.ceil(Math.min(STEADY_TIME_MAX, length) / SECOND) * SECOND;
+  const steady = withTimes({ ...stated, nodes: scaled?.nodes ?? stated.nodes }, { duration });
+  const own = isKnown ? record : simulate(steady, models, options).record;
+  const counts = indicators.map((each) => badIn(own.timeSeries, each, measuredPeriod(steady)));
+  const rates = counts.map(({ count }) => count / (duration - warmUp));
+  const calm = { ...design, scenario: steady, rates, usual: counts.map(shareOfCounts) };
+  const found = runCombinations(calm, scenario.timing!.recurring!, allowance);
+  const sizes = steady.nodes.flatMap(({ name, count }, i) =>
+    count === stated.nodes[i]!.count ? [] : { path: `nodes.${name}.count`, value: String(count) },
+  );
+  return {
+    ...load,
+    ...found,
+    counts,
+    settings: [...load.settings, ...sizes],
+    events: found.events + (scaled?.events ?? 0) + (own === record ? 0 : own.events),
+  };
+}
+
+const STEADY_TIME_MAX = 1200 * SECOND;
+
+/** Twice the time for which autoscalers usually wait before they remove nodes. */
+const SCALING_TIME = 600 * SECOND;
+
+/** The groups at the sizes that this load leads to. Their initial sizes say nothing about a month. */
+const scaledTo = ({ scenario, models, options }: Pick<Calm, 'scenario' | 'models' | 'options'>) =>
+  withFallback(options, (own) => {
+    const { driver, world } = new Run(scenario, models, own);
+    driver.runTo(scenario.warmUp + SCALING_TIME);
+    const nodes = scenario.nodes.map((group) => ({
+      ...group,
+      count: runningNodes(world, world.groups.get(group.name)!.members).length,
+    }));
+    return { nodes, events: world.kernel.events };
+  });
 
 /** A constant load that stands for this share of the time, and this `weight` among all operations. */
 interface LoadOfDay extends Pick<Scenario, 'clients'> {

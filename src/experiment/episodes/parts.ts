@@ -9,8 +9,9 @@ import { resolve, runningNodes } from '../../sim/world/selector.js';
 import type { World } from '../../sim/world/world.js';
 
 export interface Part {
-  /** The failure in words. Parts with the same name are alike, so one of them stands for the others. */
+  /** The failure in words, and the role of its node. Parts that have both in common are alike, so one of them stands for the others. */
   readonly name: string;
+  readonly role?: string;
   readonly action: FaultAction;
   readonly groups: readonly string[];
   /** Whether it is a node with data, which may then differ from that of its peers. */
@@ -47,7 +48,8 @@ export function partsIn(world: World, action: FaultAction): Part[] {
         const leaders = leading ? nodesOf(leading) : [];
         const text = actionText(withSelectors(action, () => ({ kind: 'group', group })));
         return nodes.map((node) => ({
-          name: leading ? `${text} (${leaders.includes(node) ? leading.role : 'follower'})` : text,
+          name: text,
+          ...(leading && { role: leaders.includes(node) ? leading.role : 'follower' }),
           action: withSelectors(action, () => ({ kind: 'node', group, index: members.indexOf(node.id) + 1 })),
           groups: [group],
           hasState: model?.kind === 'store' || model?.kind === 'cache' || model?.kind === 'queue',

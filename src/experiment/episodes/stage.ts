@@ -46,6 +46,8 @@ export interface Stage {
   readonly levels: readonly number[];
   /** For each indicator, whether that is clearly more than without a failure. */
   readonly raised: readonly boolean[];
+  /** Whether any indicator has more than that, if only by one operation. Even that counts if it is extrapolated. */
+  readonly hasExcess: boolean;
   /** Whether the errors or the latencies of clients are still changing. */
   readonly isChanging: boolean;
   /** When the first stock reaches its limit at its present pace, or `Infinity`. */
@@ -82,6 +84,7 @@ export function stageOf(
   return {
     levels: totals.map(shareOfCounts),
     raised,
+    hasExcess: totals.some(({ part, count }, i) => part > RAISED.factor * usual[i]! * count),
     isChanging:
       steps.some((each, i) => raised[i] && moves(each.filter(({ count }) => count > 0).map(shareOfCounts))) ||
       stocks.some(({ kind, levels }) => kind === 'latency' && moves(levels)),

@@ -213,16 +213,17 @@ export function findOverPeriod(
   if (index < 0 || !hasEpisodes(runs)) return undefined;
   const { budget, operations, unknown, worse, intervalAt } = pooled(scenario, runs, index);
   const allowed = 1 - budget.target!;
+  const { lateAfter } = indicatorsOf(scenario)[index]!;
   const good = (confidence: number) => {
     const interval = intervalAt(confidence);
     return interval && { low: 1 - interval.high, high: 1 - interval.low };
   };
-  const name = `${budget.name} per ${periodNoun(budget.period_s)}`;
+  const name = `${budget.name} in a bad ${periodNoun(budget.period_s)}`;
   const metric = { name, unit: 'ratio', comparison: '>=', bound: budget.target!, isMaximum: false } as const;
   if (operations === 0) return undefined;
   const found = {
     metric,
-    observed: budgetText(budget),
+    observed: lateAfter === undefined ? budgetText(budget) : `in time: ${budgetText(budget)}`,
     checked: operations,
     value: 1 - worse,
     interval: good(CONFIDENCE),

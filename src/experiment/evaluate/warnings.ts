@@ -16,8 +16,12 @@ import { unmeasuredWarnings } from './unmeasured.js';
 export function warningsOf(scenario: Scenario, evaluator: Evaluator): Warning[] {
   const { runs, merged } = evaluator;
   const isComplete = runs.length > 0 && runs.every(({ aborted }) => aborted === undefined);
-  return [
+  const ofModels = [
     ...modelWarnings(scenario, { runs }),
+    ...(runs[0]?.episodes?.episodes.flatMap(({ warnings }) => warnings) ?? []),
+  ];
+  return [
+    ...new Map(ofModels.map((each) => [JSON.stringify(each), each])).values(),
     ...(isComplete ? [...unmeasuredWarnings(scenario, merged), ...lostWorkWarnings(scenario, runs)] : []),
     ...memoryWarnings(scenario, runs),
     ...drainWarnings(scenario),

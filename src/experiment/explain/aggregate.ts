@@ -255,7 +255,7 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
     steadiness: steadinessResultOf(steadiness, scenario, runs.length),
     ...(warnings.length > 0 && { warnings }),
     ...assumedIn(scenario, runs),
-    ...(traffic !== undefined && { traffic }),
+    ...(traffic !== undefined && !runs[0]!.episodes && { traffic }),
     ...(widened && { uncertainty: widened.uncertainty }),
     ...(runs[0]!.episodes && { errorBudgets: errorBudgetsOf(scenario, runs) }),
     ...sizes.fields(),

@@ -194,6 +194,9 @@ export const PASSES: readonly Pass[] = [
 
 const once = (pass: Pass): Pass => ({ ...pass, isOnce: true });
 
+/** Any other case with programs begins with these. */
+export const COARSE_PASSES: readonly Pass[] = [toFailure, toFewerFaults].map(once);
+
 /** A case with a real server begins with this pass, because each of its operations costs milliseconds. */
 export const TO_FIRST_OPERATIONS: Pass = once(restarting(firstOperations));
 

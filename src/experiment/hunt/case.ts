@@ -37,6 +37,8 @@ export interface Failure {
   readonly faults?: string[];
   /** The time by which the failure had occurred. A run that reproduces it need not be longer. */
   readonly at: Instant;
+  /** When the operations began that the checker names. */
+  readonly named?: readonly Instant[];
   /**
    * The expectations that a scenario needs in order to detect this failure. The list is empty if every run detects it
    * anyway. Outcomes sent between threads list only invariants, because other expectations may contain functions.
@@ -196,6 +198,7 @@ function brokenExpectation(record: RunRecord, expectation: Expectation, evaluati
     context: contextOf(record, { window, at, node: undefined, ...onset, steps }).context,
     ...(window.length > 0 && { faults: record.faults.map(({ text }) => byProcesses(text, record)) }),
     at: at ?? (Math.max(...ends, 0) || record.endedAt),
+    named: window.map(({ client, id }) => operationOf(record, client, id).invokedAt),
     expect: [expectation],
   };
 }

@@ -1,10 +1,12 @@
 /** What one seed has found about the recurring faults of a scenario. Lists of numbers have one for each indicator. */
 
 import type { Cost, Hazard, RandomTime } from '../../analysis/stats/episodes.js';
+import type { Warning } from '../../analysis/warnings.js';
 import { lawOf } from '../../language/distributions/index.js';
 import type { Distribution } from '../../language/distributions/types.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { RecurringFault } from '../../sim/faults/recurring.js';
+import type { Effects } from './acted.js';
 
 export interface Episodes {
   /** The share of bad operations without any failure, and the number of operations behind it. */
@@ -20,7 +22,7 @@ export interface Episodes {
 
 /** A failure, either alone or during others. Its costs are what it adds to those others. Times are in ns. */
 export interface Episode {
-  /** The failures, such as `crash of the primary of db`. The last is the episode's own. */
+  /** The failures, such as `crash db`. A single one has the role of its node too. */
   readonly names: readonly string[];
   /** The index of its recurring fault. */
   readonly fault: number;
@@ -34,6 +36,9 @@ export interface Episode {
   /** The share of all time that the episode spends beyond the end of a simulation that had not settled. */
   readonly unsettled: number;
   readonly isIdle: boolean;
+  readonly warnings: readonly Warning[];
+  /** What each unstated value of the scenario did. */
+  readonly effects: readonly Effects[];
   /** The invariant that it has violated, if any. */
   readonly violated: string | undefined;
   /** The settings that turn the file into an ordinary scenario with these failures. */

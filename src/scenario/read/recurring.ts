@@ -3,6 +3,7 @@
 import { DAY } from '../../language/arrivals/daily.js';
 import type { Node } from '../../language/document.js';
 import type { QuantityProblem } from '../../language/quantity.js';
+import { durationNotation } from '../../language/quantity-format.js';
 import type { ParseContext } from '../../language/section.js';
 import { hasRate } from '../../sim/faults/read.js';
 import { isListener } from '../../sim/workload/client-group.js';
@@ -29,6 +30,9 @@ export const recurringOf = (
   ),
 });
 
+/** An episode counts in the period in which it begins, so periods must be much longer. */
+const PERIOD_MIN = DAY / 24;
+
 export function checkRecurring(context: ParseContext, root: Node, scenario: Scenario): void {
   const report = (path: string, problem: QuantityProblem) =>
     context.report(nodeIn(root, path) ?? root, path, problem);
@@ -38,8 +42,15 @@ export function checkRecurring(context: ParseContext, root: Node, scenario: Scen
         report(`${section}.${i}`, {
           expected: 'a bound with an error budget, such as availability(users) > 99.9% or p99(users) < 1s',
           received: each.text,
-          hint: `with mtbf, Foretell simulates single failures and adds up their failed or late operations over the duration, which cannot decide this expectation; ${each.kind === 'bound' && !each.station ? 'add "outside faults", or ' : ''}check it in a file whose fault has a time`,
+          hint: `with mtbf, Foretell simulates single failures and adds up their failed or late operations over the duration, which cannot decide this expectation; ${alternativeTo(each)}check it in a file whose fault has a time`,
         });
+  const { period } = scenario.timing!.recurring!;
+  if (period < PERIOD_MIN)
+    report('duration', {
+      expected: 'the period of the SLO, of at least 1h',
+      received: durationNotation(period),
+      hint: 'a month is 30d, and a year 1y',
+    });
   const indicators = indicatorsOf(scenario);
   const changing = scenario.clients
     .filter((group) => !isListener(group))
@@ -69,6 +80,11 @@ export function checkRecurring(context: ParseContext, root: Node, scenario: Scen
       received: 'a planned change',
       hint: 'with mtbf, every simulated failure would meet this change; check it in a file of its own',
     });
+}
+
+function alternativeTo(each: Expectation): string {
+  if (each.kind === 'in every') return 'state the window as the duration, or ';
+  return each.kind === 'bound' && !each.station ? 'add "outside faults", or ' : '';
 }
 
 const isOfSteadyState = (each: Expectation): boolean =>

@@ -93,7 +93,7 @@ function readRecurring(read: Reading, keyword: AnyFault): RecurringFault[] {
     return report(
       'mtbf',
       'a mean time between failures, such as 30d',
-      'the faults of a file have either rates (mtbf and mttr) or times (at and for), and Foretell assumes no rate',
+      'the faults of a file have either rates (mtbf and mttr) or times (at and for), and Foretell assumes no rate; weekly maintenance is mtbf: constant(7d)',
     );
   if (timed !== undefined)
     return report(

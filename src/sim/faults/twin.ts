@@ -1,6 +1,8 @@
 /** Twin: a Byzantine node, which runs as two copies with one identity. See `world/twins.ts`. */
+
 import { randomSubset } from '../../kernel/choose.js';
 import { numbersFrom } from '../../kernel/collect.js';
+import { field } from '../../language/field.js';
 import { selector } from '../../language/selectors/field.js';
 import { groupsOf, type Selector } from '../../language/selectors/selector.js';
 import { tcpServer } from '../../model/tcp-server.js';
@@ -17,7 +19,12 @@ export interface Twin extends OnNodes {
   readonly kind: 'twin';
   /** The nodes and clients that talk to the second copy. */
   readonly with: Selector;
+  /** Those that talk to both copies, whether or not they are among `with`. */
+  readonly both?: Selector | undefined;
+  readonly repeats?: number | undefined;
 }
+
+export const REPEATS_MAX = 100;
 
 const onNodes = hitsNodes<Twin>({
   name: 'twin',
@@ -30,10 +37,31 @@ const onNodes = hitsNodes<Twin>({
     with: selector(
       'The nodes and clients that talk to the second copy while the fault lasts. All others talk to the original.',
     ),
+    both: selector(
+      'The nodes that talk to both copies, and so can receive two different votes from one identity.',
+    ).optional(),
+    repeats: field({
+      is: 'count',
+      min: 1,
+      max: REPEATS_MAX,
+      about: 'How many more times both copies send each of their messages.',
+    }).optional(),
   }),
   read: (values, nodes) =>
-    values.with === undefined ? undefined : { kind: 'twin', nodes, with: values.with as Selector },
-  print: (action) => ({ with: printNodes(action.with) }),
+    values.with === undefined
+      ? undefined
+      : {
+          kind: 'twin',
+          nodes,
+          with: values.with as Selector,
+          ...(values.both !== undefined && { both: values.both as Selector }),
+          ...(values.repeats !== undefined && { repeats: values.repeats as number }),
+        },
+  print: (action) => ({
+    with: printNodes(action.with),
+    both: action.both && printNodes(action.both),
+    repeats: action.repeats,
+  }),
   misuse({ nodes }, groups) {
     const named = groupsOf(nodes);
     const unfit = [...groups.values()].find(
@@ -50,7 +78,13 @@ const onNodes = hitsNodes<Twin>({
   },
   canHit: hasModel,
   hit(world, nodes, action, draw) {
-    const audience = { twins: ids(nodes), nodes: new Set(resolve(world, action.with, draw)), affected: 0 };
+    const audience = {
+      twins: ids(nodes),
+      nodes: new Set(resolve(world, action.with, draw)),
+      both: new Set(action.both && resolve(world, action.both, draw)),
+      repeats: action.repeats ?? 0,
+      affected: 0,
+    };
     if (audience.nodes.size === 0) return undefined;
     world.twins ??= new Twins(world);
     const { twins } = world;
@@ -73,14 +107,26 @@ const onNodes = hitsNodes<Twin>({
     const some = randomSubset(choose, honest, choose.integer(1, honest.length));
     return { kind: 'twin', nodes, with: union(some.map((index) => nodeOf(group, index))) };
   },
-  complexity: (action) => weightOfSelector(action.with),
+  complexity: (action) =>
+    weightOfSelector(action.with) +
+    (action.both ? 1 + weightOfSelector(action.both) : 0) +
+    (action.repeats ?? 0),
 });
 
 export const twin: FaultKeyword<Twin> = {
   ...onNodes,
-  selectors: (action) => [action.nodes, action.with],
-  withSelectors: (action, other) => ({ ...action, nodes: other(action.nodes), with: other(action.with) }),
+  selectors: (action) => [action.nodes, action.with, ...(action.both ? [action.both] : [])],
+  withSelectors: (action, other) => ({
+    ...action,
+    nodes: other(action.nodes),
+    with: other(action.with),
+    ...(action.both && { both: other(action.both) }),
+  }),
   *shrink(action, scope) {
+    const { both, repeats } = action;
+    if (repeats) for (const fewer of [undefined, 1]) yield { ...action, repeats: fewer };
+    if (both)
+      for (const fewer of [undefined, ...shrinkSelectors(both, scope)]) yield { ...action, both: fewer };
     // Naming another node could add a twin to those of the other faults, and so cause a different failure.
     if (action.nodes.kind === 'union') for (const nodes of action.nodes.of) yield { ...action, nodes };
     for (const fewer of shrinkSelectors(action.with, scope)) yield { ...action, with: fewer };

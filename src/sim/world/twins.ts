@@ -13,6 +13,10 @@ import type { Group, Node } from './node.js';
 export interface Audience {
   readonly twins: readonly NodeId[];
   readonly nodes: ReadonlySet<NodeId>;
+  /** The nodes that talk to both copies. */
+  readonly both: ReadonlySet<NodeId>;
+  /** How many more times the copies send each of their messages. */
+  readonly repeats: number;
   /** The number of messages that the second copies have sent to other nodes, or that were sent to them. */
   affected: number;
 }
@@ -35,8 +39,25 @@ export class Twins {
     return copy;
   }
 
+  /** The nodes that receive a message, once for each time that it is sent. */
+  receiversOf(from: NodeId, addressee: NodeId): readonly NodeId[] {
+    const sender = this.world.network.identityOf(from);
+    const to = this.world.network.identityOf(addressee);
+    const ofSender = this.audienceOf(sender);
+    const ofReceiver = this.audienceOf(to);
+    if (ofSender === undefined && ofReceiver?.both.has(sender)) {
+      ofReceiver.affected++;
+      return [to, this.copies.get(to)!];
+    }
+    const hearsBoth = ofReceiver === undefined && ofSender?.both.has(to);
+    if (hearsBoth && from !== sender) ofSender!.affected++;
+    const receiver = hearsBoth ? to : this.receiverOf(from, addressee);
+    const repeats = ofReceiver === undefined ? (ofSender?.repeats ?? 0) : 0;
+    return receiver === undefined ? [] : new Array<NodeId>(1 + repeats).fill(receiver);
+  }
+
   /** Returns the node that receives a message, or `undefined` if the addressee talks to the sender's other copy. */
-  receiverOf(from: NodeId, addressee: NodeId): NodeId | undefined {
+  private receiverOf(from: NodeId, addressee: NodeId): NodeId | undefined {
     const { network } = this.world;
     const sender = network.identityOf(from);
     const to = network.identityOf(addressee);

@@ -292,8 +292,8 @@ export class World implements WorldCore {
     // The original holds the connections of a twin's callers, whichever copy gets their requests.
     if (twins === undefined || isSegment(message)) this.transmit(from, to, message);
     else {
-      const receiver = twins.receiverOf(from, to);
-      if (receiver !== undefined) this.transmit(from, receiver, twins.disguised(from, message));
+      for (const receiver of twins.receiversOf(from, to))
+        this.transmit(from, receiver, twins.disguised(from, message));
     }
   }
 

@@ -79,6 +79,7 @@ test.each([
   [oneNode(CRASH, 'availability(users) > 99% in every 1min'), 'error budget'],
   [oneNode(CRASH, 'mean(users) < 1s'), 'outside faults'],
   [oneNode(CRASH).replace('poisson(20/s)', 'closed(think=1s)'), 'closed loop'],
+  [oneNode(CRASH, undefined, 'duration: 1m'), 'a month is 30d'],
   [oneNode('{ crash: api }', undefined, 'duration: 365d'), '104 days'],
 ])('a file is refused with its reason (%#)', async (text, reason) => {
   await expect(sourceOfText(text).load()).rejects.toThrow(new RegExp(reason.replaceAll(' ', '\\s+')));

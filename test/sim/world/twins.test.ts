@@ -69,6 +69,20 @@ test('the listed nodes hear a second copy with fresh state under the same name, 
   expect(heard('db/1 to db/3')).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
 });
 
+test('a node under both talks to both copies, and the others to one', () => {
+  const { heard, steps } = run(`[${TWIN.replace(' }', ', both: db/3 }')}]`);
+  expect(heard('db/1 to db/3')).toEqual([1, 2, 3, 1, 4, 2, 5, 6]);
+  expect(heard('db/1 to db/4')).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
+  expect([steps.has("db/3 to db/1'"), steps.has("db/4 to db/1'")]).toEqual([true, false]);
+});
+
+test('both copies repeat their messages while the fault lasts, and honest nodes do not', () => {
+  const { heard } = run(`[${TWIN.replace(' }', ', repeats: 1 }')}]`);
+  expect(heard('db/1 to db/2')).toEqual([1, 2, 1, 1, 2, 2, 6, 7]);
+  expect(heard('db/1 to db/3')).toEqual([1, 2, 3, 3, 4, 4, 5, 5]);
+  expect(heard('db/2 to db/3')).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
+});
+
 test('the second copy gets the replies to its calls', () => {
   expect(run(`[${TWIN}]`).replies.slice(0, 5)).toEqual([1, 2, 1, 2, 6]);
 });

@@ -40,7 +40,7 @@ export interface Entry {
 }
 
 /** A terminal lists at most this many steps. Those without an effect only fill a short list. */
-const SCREEN = { stepsMax: 32, filledTo: 18 };
+const SCREEN = { stepsMax: 32, filledTo: 16 };
 
 /** Describes all entries, or `STEPS_MAX` of them. `differences` has the marks from the passing run. */
 export function described(entries: readonly Entry[], differences: ReadonlyMap<Entry, string>): Chain {

@@ -21,7 +21,10 @@ interface Piece {
   readonly weight: number;
 }
 
-const WEIGHT = { repeated: 0, clock: 1, content: 2, sent: 3, field: 4, change: 5, disputed: 6, outcome: 7 };
+/** The forms of one field, change or message, the shortest first. */
+type Choice = readonly Piece[];
+
+const WEIGHT = { repeated: 0, clock: 1, content: 2, former: 3, field: 4, change: 5, disputed: 6, outcome: 7 };
 const PIECE_LENGTH_MAX = 52;
 
 const piece = (text: string, weight: number): Piece => ({
@@ -51,10 +54,16 @@ export function oneLine(
   const names = nodeNames(scene, step.node);
   const own = withRanges(protocolChanges(step, scene.nodes));
   const lost = lostText(step, names);
-  const changes = lost
-    ? [{ text: lost, weight: WEIGHT.outcome }]
-    : own.map((change) => piece(changeTexts([change], names)[0]!, weightOf(change, scene)));
-  const fields = fieldsOf(step, own, scene);
+  const changes: Choice[] = lost
+    ? [[{ text: lost, weight: WEIGHT.outcome }]]
+    : own.map((change) => [
+        piece(
+          changeTexts([{ ...change, before: undefined }], names)[0]!.replace(' (was none)', ''),
+          weightOf(change, scene),
+        ),
+        piece(changeTexts([change], names)[0]!, Math.min(WEIGHT.former, weightOf(change, scene))),
+      ]);
+  const fields = fieldsOf(step, own, scene).map((each) => [each]);
   const sends = sendsOf(sent, scene);
   const kind = messageOf(step)?.kind ?? '';
   const event = eventText(step, scene, { isBrief: true, isPlural }).replace(
@@ -64,18 +73,16 @@ export function oneLine(
   const isLate = step.event.kind === 'receive' && scene.facts.isDelayed(step.event.flight);
   const kept = new Set<Piece>();
   const line = () => {
-    const listOf = (pieces: readonly Piece[]) =>
-      [
-        ...pieces.flatMap((each) => (kept.has(each) ? each.text : [])),
-        ...(pieces.some((each) => !kept.has(each) && each.weight > WEIGHT.clock) ? ['…'] : []),
-      ].join(', ');
-    const content = fields.some((each) => kept.has(each)) ? ` {${listOf(fields)}}` : '';
-    const messages = sends.flatMap(([short, long]) =>
-      kept.has(long) ? long.text : kept.has(short) ? short.text : [],
-    );
+    const textsOf = (choices: readonly Choice[]) =>
+      choices.flatMap((each) => each.findLast((form) => kept.has(form))?.text ?? []);
+    const isMissing = (choice: Choice) =>
+      choice[0]!.weight > WEIGHT.clock && !choice.some((form) => kept.has(form));
+    const listOf = (choices: readonly Choice[]) =>
+      [...textsOf(choices), ...(choices.some(isMissing) ? ['…'] : [])].join(', ');
+    const content = textsOf(fields).length > 0 ? ` {${listOf(fields)}}` : '';
     const effects = [
       listOf(changes),
-      messages.length > 0 && `send${isPlural ? '' : 's'} ${messages.join(', ')}`,
+      textsOf(sends).length > 0 && `send${isPlural ? '' : 's'} ${listOf(sends)}`,
     ]
       .filter(Boolean)
       .join('; ');
@@ -84,7 +91,7 @@ export function oneLine(
       .trimEnd();
     return `${subject.join(', ')} ${head}${effects && `: ${effects}`}${ending}`;
   };
-  for (const each of [...changes, ...sends.flat(), ...fields].sort((a, b) => b.weight - a.weight)) {
+  for (const each of [changes, sends, fields].flat(2).sort((a, b) => b.weight - a.weight)) {
     kept.add(each);
     if (line().length > STEP_LENGTH_MAX && kept.size > 1) kept.delete(each);
   }
@@ -130,7 +137,7 @@ function fieldsOf(step: Merged, changes: readonly Change[], scene: Scene): Piece
 }
 
 /** A short and a long text for each kind of message. Receivers are named only if their messages fare differently. */
-function sendsOf(sent: readonly Flight[], scene: Scene): (readonly [short: Piece, long: Piece])[] {
+function sendsOf(sent: readonly Flight[], scene: Scene): Choice[] {
   const remote = sent.filter(({ from, to, isDuplicate }) => from !== to && !isDuplicate);
   return Array.from(
     groupedBy(remote, ({ message }) => message.kind),
@@ -163,7 +170,7 @@ function sendsOf(sent: readonly Flight[], scene: Scene): (readonly [short: Piece
         { text: what + note, weight: isCall || note ? WEIGHT.outcome : WEIGHT.change },
         {
           text: `${what}${content ? ` {${content}}` : ` to ${receivers(flights)}`}${note}`,
-          weight: isCall ? WEIGHT.sent : WEIGHT.content,
+          weight: WEIGHT.content,
         },
       ] as const;
     },

@@ -2,13 +2,17 @@
 
 import { groupedBy } from '../../../kernel/collect.js';
 import { type Duration, type Instant, MILLISECOND } from '../../../kernel/time.js';
+import { OperationKinds } from '../../../model/operations.js';
 import type { ClientGroup, ScheduledOperation } from '../../../sim/workload/client-group.js';
 import { scheduled } from '../../../sim/workload/schedule.js';
 import { nodeName } from '../../../sim/world/node.js';
+import { wordsIn } from '../../explain/chain/disputed.js';
 import { hasRealServer } from '../../run/determinism/unrepeatable.js';
+import { isSameData } from '../../run/same-data.js';
 import { hasPrograms } from '../../run/simulate/programs.js';
 import { withClients, withoutGroups } from '../candidates/parts.js';
 import { numbersNamed, renumbered } from '../candidates/refer.js';
+import { shorterRuns } from '../candidates/times.js';
 import { SCHEDULED_PASSES } from '../candidates.js';
 import { groupOf, numberOf } from './faults.js';
 import { channelOf, type Matching } from './match.js';
@@ -94,6 +98,7 @@ export function smallest(
     usualLatency,
     lessIdleTime,
   ];
+  if (hasPrograms(first.scenario)) cutToFailure(search, first);
   if (hasRealServer(first.scenario, models)) singleReset(search);
   while (!isOver()) {
     const before = best;
@@ -182,6 +187,30 @@ function fewerOperations(search: Search): void {
   const few = operationsOf(search.best);
   if (few.length <= Math.min(PAIRED_MAX, search.parts / 2))
     few.some((first, i) => few.slice(i + 1).some((second) => remove([first, second])));
+}
+
+/**
+ * Cuts a costly case by what its failure shows, before any blind search. It keeps the first of these that still fails: the
+ * named operations, the writes to their keys as well, all operations on these keys, and all that precede the failure.
+ */
+function cutToFailure(search: Search, { failedAt, failure: { named = [], explanation } }: Failing): void {
+  const all = operationsOf(search.best);
+  const { reads } = new OperationKinds(search.best.scenario.operations);
+  const past = all.filter(({ at }) => at <= failedAt);
+  // A violated rule or query names no operation, but it usually quotes a key or a value.
+  const words = wordsIn(explanation);
+  const own = past.filter(({ at, key, value }) =>
+    named.length > 0 ? named.includes(at) : [key, value].some((each) => words.includes(String(each))),
+  );
+  const onKeys = past.filter(({ key }) => own.some((each) => isSameData(each.key, key)));
+  const cuts = [own, onKeys.filter((each) => own.includes(each) || !reads.includes(each.f)), onKeys, past];
+  for (const [i, kept] of cuts.entries()) {
+    if (kept.length === (cuts[i - 1]?.length ?? 0) || kept.length === all.length) continue;
+    const rest = without(search.best, new Set(all.filter((each) => !kept.includes(each))));
+    if (rest !== undefined && search.smaller(rest)) break;
+  }
+  const [shorter] = shorterRuns(search.best.scenario, failedAt);
+  if (shorter) search.simpler({ ...search.best, scenario: shorter.scenario });
 }
 
 /** The most writes that may precede the reset of a single operation. */

@@ -9,6 +9,7 @@ import type { Rule } from '../../../sim/world/network.js';
 import type { World } from '../../../sim/world/world.js';
 import { hasPrograms } from '../../run/simulate/programs.js';
 import type { Models } from '../../run/simulate.js';
+import type { Failure } from '../case.js';
 import { type CaseOptions, type CaseOutcome, runCase } from '../case.js';
 import { isReadable } from '../controls.js';
 import { channelOf, type Matching, matcher } from './match.js';
@@ -26,7 +27,10 @@ export interface TrialOptions extends CaseOptions {
 }
 
 /** A steered case that fails, with the time by which it has failed. */
-export type Failing = Steered & { readonly failedAt: Instant };
+export type Failing = Steered & {
+  readonly failedAt: Instant;
+  readonly failure: Pick<Failure, 'named' | 'explanation'>;
+};
 
 export interface Trials {
   readonly models: Models;
@@ -92,7 +96,13 @@ export function createTrials(
       });
       const failure = failureIn(outcome);
       return (
-        failure && { ...steered, messages, pins: pins && pinsOf(timers, pins.ranges), failedAt: failure.at }
+        failure && {
+          ...steered,
+          messages,
+          pins: pins && pinsOf(timers, pins.ranges),
+          failedAt: failure.at,
+          failure,
+        }
       );
     },
     failedAt(candidate) {

@@ -2,6 +2,7 @@
  * Generates twins as Bano et al. do (OPODIS 2021, §4): it chooses the Byzantine nodes once, and then divides the network
  * anew in each of several rounds. A round lasts about as long as a timeout, so that leaders change between rounds.
  */
+
 import { type Choose, chance, oneOf } from '../../../kernel/choose.js';
 import { numbersFrom } from '../../../kernel/collect.js';
 import type { Selector } from '../../../language/selectors/selector.js';
@@ -11,7 +12,7 @@ import { generateMembers, mayHit, nodeOf, union } from '../../../sim/faults/gene
 import { generateTimeout, rounded, toStep } from '../../../sim/faults/generate/times.js';
 import type { Fault, HuntedCluster } from '../../../sim/faults/index.js';
 import { partition } from '../../../sim/faults/partition.js';
-import { type Twin, twin } from '../../../sim/faults/twin.js';
+import { REPEATS_MAX, type Twin, twin } from '../../../sim/faults/twin.js';
 import { withinAssumptions } from '../assumed.js';
 import type { Drawn } from './drawn.js';
 import { withText } from './faults.js';
@@ -58,7 +59,17 @@ function generateRounds(
     if (cut !== undefined) plan.push({ at, duration, action: cut });
     at += duration;
   }
-  return plan;
+  return chance(choose, 0.5) ? plan : plan.map((each) => withExcess(each, choose, cluster, group));
+}
+
+/** Lets some nodes hear both copies, or the copies repeat their messages often enough to be a quorum. */
+function withExcess(round: Drawn, choose: Choose, cluster: HuntedCluster, group: Target): Drawn {
+  const { action } = round;
+  if (action.kind !== 'twin') return round;
+  const excess = chance(choose, 0.5)
+    ? { both: twin.draw(choose, cluster, group, { ...round, nodes: action.nodes, others: [] })!.with }
+    : { repeats: Math.min(REPEATS_MAX, Math.floor((2 * group.count) / 3)) };
+  return { ...round, action: { ...action, ...excess } };
 }
 
 const partsOf = (selector: Selector): readonly Selector[] =>
