@@ -4,6 +4,7 @@ import { currencyOf, formatCost } from '../../src/analysis/cost.js';
 import {
   formatDuration,
   formatMissing,
+  formatNines,
   formatNumber,
   formatRatio,
   withLowerBound,
@@ -22,7 +23,8 @@ export function metricText(value: number, unit: string): string {
   if (unit === 'MiB') return `${formatNumber(value)} MiB`;
   const currency = currencyOf(unit);
   if (currency !== undefined) return formatCost(currency)(value);
-  return unit === 'ratio' ? formatRatio(value) : formatNumber(value);
+  if (unit !== 'ratio') return formatNumber(value);
+  return value > 0.999 && value < 1 ? formatNines(value) : formatRatio(value);
 }
 
 /** An interval such as `766 ms to 1.21 s` or `90.7 to 97.4 ms`; a common unit is written once. */

@@ -13,6 +13,7 @@ export const QUESTIONS = FILES.filter((path) => /^[a-z]+\/[a-z-]+\.yaml$/.test(p
 
 /** Only these cheap questions run outside campaigns. */
 export const SAMPLE = [
+  'availability/restarts-of-fan-out-shards.yaml',
   'bandwidth/size-needs-a-price.yaml',
   'caching/catalog.yaml',
   'consensus/slow-disk-sync.yaml',

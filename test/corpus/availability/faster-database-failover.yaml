@@ -1,4 +1,4 @@
-# Command: compare --set nodes.db.params.failoverAfter=10s
+# Command: run --set nodes.db.params.failoverAfter=10s
 # Answer: PASS
 # Because: the primary fails every 10d. Unavailability is 120s / 10d = 1.4e-4 before (FAIL), and 10s / 10d + 3q^2 = 1.3e-5 after (PASS), against 5e-5.
 duration: 1y

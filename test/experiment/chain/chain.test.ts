@@ -1,8 +1,9 @@
 /** The causal chain of a violation is whole, has its repetitions folded, and marks where a passing run differs. */
+
 import { describe, expect, test } from 'vitest';
 import { spaceTime } from '../../../reports/charts/space-time.js';
 import { summary } from '../../../reports/pages/run-page.js';
-import { STEPS_MAX } from '../../../src/analysis/results/chain.js';
+import { STEP_LENGTH_MAX, STEPS_MAX } from '../../../src/analysis/results/chain.js';
 import { sumOf } from '../../../src/kernel/collect.js';
 import { texts as textsIn } from '../../reports/charts/contract.js';
 import { once } from '../../support/once.js';
@@ -56,10 +57,12 @@ describe('a violated invariant of a model that declares nothing', () => {
     expect(drawn.filter((text) => /^\d\.\d{4} s: /.test(text))).toHaveLength(chain.length);
   });
 
-  test('is printed whole, after its marked steps', async () => {
+  test('is printed with one line for each step, and whole with --verbose', async () => {
     const { report, chain } = await run();
-    const whole = summary(report, { width: 600, color: false });
-    expect(whole).toMatch(/Marked steps.*\*\d+\. [^\n]*db\/1 receives accepted.*Steps that lead/s);
+    const screen = summary(report, { width: 80, color: false });
+    expect(screen).toMatch(/\*\d+\. .* db\/1 receives accepted/);
+    for (const { line = '' } of chain) expect(screen).toContain(`${line.slice(0, STEP_LENGTH_MAX)}\n`);
+    const whole = summary(report, { width: 600, color: false, verbose: true });
     for (const { text } of chain) expect(whole).toContain(text);
   });
 });

@@ -175,6 +175,7 @@ describe('the first screen', () => {
       time_s: i,
       nodes: ['db/1'],
       text: `db/1 takes step ${i}${', which is long'.repeat(clauses)}`,
+      ...(i > 1 && { line: `db/1 takes step ${i}` }),
       event: '',
       effect: '',
       isWitness: false,
@@ -182,14 +183,16 @@ describe('the first screen', () => {
       messages: [],
     }));
 
-  test('keeps the whole explanation, the cause and all steps, even if they need more than 60 lines', () => {
+  test('has two sentences of the explanation, the cause and the lines of the steps', () => {
     const explanation = `The first sentence${', which goes on and on'.repeat(22)}. The second one names the culprit.`;
     const chain = longSteps(50);
     const minimal = { ...lost!.minimal!, explanation, chain };
     const screen = screenOf(failingHunt({ failures: [{ ...lost!, minimal }] }));
     expect(screen).toContain(`Failure: ${explanation} Cause: crash`);
-    for (const { text } of chain) expect(screen).toContain(text);
+    expect(screen.match(/takes step \d,?/g)).toEqual([2, 3, 4, 5].map((i) => `takes step ${i}`));
+    expect(screen).toContain('2 steps omitted');
   });
+
   test('does not pass a stated rule that was violated', () => {
     const expectations = ['leader-completeness', 'log-matching'].map((rule) => ({
       expectation: `invariant(db.${rule})`,

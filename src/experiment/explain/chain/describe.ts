@@ -4,42 +4,19 @@ import { formatDuration } from '../../../analysis/format.js';
 import type { ChainStep } from '../../../analysis/results/chain.js';
 import { groupedBy } from '../../../kernel/collect.js';
 import { listed } from '../../../kernel/text.js';
-import type { Instant } from '../../../kernel/time.js';
 import type { Reply, Request } from '../../../model/message.js';
 import { type Flight, isLost, messageOf } from '../../../sim/journal/step.js';
-import { type Naming, nameIn, nodeNames } from '../../run/node-names.js';
+import { nameIn, nodeNames } from '../../run/node-names.js';
 import { changesText } from './changes-text.js';
-import type { IsDisputed } from './disputed.js';
 import { repetitionText } from './entry.js';
-import type { Facts } from './facts.js';
 import type { Fold } from './fold.js';
 import { isClock } from './leaves.js';
-import { lostText, type Premature, syncText } from './losses.js';
+import { lostText, syncText } from './losses.js';
 import type { Merged } from './merge.js';
-import { oneLine, withinLength } from './one-line.js';
+import { oneLine } from './one-line.js';
+import type { Scene } from './scene.js';
 import { eventText, fateText, sentTexts } from './step-text.js';
-import { contentText } from './value-text.js';
-import type { Witnesses } from './witnesses.js';
-
-export interface Scene extends Naming {
-  readonly facts: Facts;
-  readonly isDisputed: IsDisputed;
-  /** The steps that first store the values that a violated rule names. */
-  readonly origins: readonly Merged[];
-  readonly witnesses: Witnesses;
-  /** All messages of the period. */
-  readonly flights: readonly Flight[];
-  readonly crashes: readonly Merged[];
-  readonly premature: ReadonlyMap<Flight, Premature>;
-  /** The requests of the period, by id. */
-  readonly requests: ReadonlyMap<number, Flight>;
-  /** The time of the violation. */
-  readonly end: Instant;
-  /** The number of the line that shows the sending of a message, or 0 if no line does. */
-  lineOf(flight: Flight): number;
-  /** Whether a line shows the arrival of a message. */
-  isShown(flight: Flight): boolean;
-}
+import { contentText, withinLength } from './value-text.js';
 
 const SENT_MAX = 6;
 

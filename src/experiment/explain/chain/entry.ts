@@ -3,7 +3,7 @@
 import { formatCount, formatStepTime } from '../../../analysis/format.js';
 import { type Chain, type ChainStep, STEPS_MAX } from '../../../analysis/results/chain.js';
 import type { Instant } from '../../../kernel/time.js';
-import { withinLength } from './one-line.js';
+import { withinLength } from './value-text.js';
 
 /**
  * How an entry is connected with the violation. If a counterexample is too long, the last scope is omitted first.

@@ -6,7 +6,7 @@ import { type Flight, messageOf, type Step } from '../../../sim/journal/step.js'
 import type { Subject } from '../../run/job.js';
 import { learn, type Naming, type Nodes, nodeNames, processOn } from '../../run/node-names.js';
 import { changesText } from './changes-text.js';
-import { describe, type Scene } from './describe.js';
+import { describe } from './describe.js';
 import { disputedIn, leavesOfStep, originsIn, storedBy } from './disputed.js';
 import { type Action, comparable, type Entry, type Scope } from './entry.js';
 import { factsOf, isLate } from './facts.js';
@@ -15,6 +15,7 @@ import { isClock, leavesOf } from './leaves.js';
 import { prematureIn } from './losses.js';
 import { isEqual, type Merged, merged } from './merge.js';
 import { protocolChanges, protocolFieldsOf } from './protocol-state.js';
+import type { Scene } from './scene.js';
 import { eventText, sentTexts } from './step-text.js';
 import { changeTexts, withRanges } from './value-text.js';
 import { type Witnesses, witnessesOf } from './witnesses.js';

@@ -7,14 +7,14 @@ import { isObject } from '../../../sim/journal/mirror.js';
 import type { Change, Flight } from '../../../sim/journal/step.js';
 import { isLost, messageOf } from '../../../sim/journal/step.js';
 import { nameIn, nodeNames } from '../../run/node-names.js';
-import type { Scene } from './describe.js';
 import { storedBy } from './disputed.js';
 import { isClock, leavesOf } from './leaves.js';
 import { lostText } from './losses.js';
 import type { Merged } from './merge.js';
 import { protocolChanges, protocolFieldsOf, protocolPart } from './protocol-state.js';
+import type { Scene } from './scene.js';
 import { eventText } from './step-text.js';
-import { changeTexts, contentText, valueText, withRanges } from './value-text.js';
+import { changeTexts, contentText, valueText, withinLength, withRanges } from './value-text.js';
 
 interface Piece {
   readonly text: string;
@@ -31,13 +31,6 @@ const piece = (text: string, weight: number): Piece => ({
   text: withinLength(text, PIECE_LENGTH_MAX),
   weight,
 });
-
-/** Cuts out the middle of a long text, because both ends of a statement or a change matter. */
-export function withinLength(text: string, length = STEP_LENGTH_MAX): string {
-  const line = text.replace(/\s+/g, ' ');
-  const head = Math.ceil(0.55 * length);
-  return line.length <= length ? line : `${line.slice(0, head)}…${line.slice(head + 1 - length)}`;
-}
 
 /**
  * @param subject the nodes at which the step happens

@@ -6,7 +6,7 @@ import { groupedBy } from '../../../kernel/collect.js';
 import type { Subject } from '../../run/job.js';
 import type { Nodes } from '../../run/node-names.js';
 import type { Line } from './model-log.js';
-import { withinLength } from './one-line.js';
+import { withinLength } from './value-text.js';
 
 export type SqlLine = Line & Required<Pick<Line, 'sql'>>;
 type Transaction = readonly SqlLine[];

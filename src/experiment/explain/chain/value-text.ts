@@ -1,5 +1,7 @@
 /** Short texts for messages, values and changes of state, with names in place of node ids. */
+
 import { formatInstant } from '../../../analysis/format.js';
+import { STEP_LENGTH_MAX } from '../../../analysis/results/chain.js';
 import { groupedBy } from '../../../kernel/collect.js';
 import type { Message, Reply, RequestSpec } from '../../../model/message.js';
 import { isObject, Omitted } from '../../../sim/journal/mirror.js';
@@ -189,4 +191,11 @@ function pathText(path: readonly PathPart[], names: NodeNames): string {
       return `[${node?.[0] ?? valueText(part.key, '', names, 1)}]`;
     })
     .join('');
+}
+
+/** Cuts out the middle of a long text, because both ends of a statement or a change matter. */
+export function withinLength(text: string, length = STEP_LENGTH_MAX): string {
+  const line = text.replace(/\s+/g, ' ');
+  const head = Math.ceil(0.55 * length);
+  return line.length <= length ? line : `${line.slice(0, head)}…${line.slice(head + 1 - length)}`;
 }
