@@ -4,8 +4,8 @@ import { count, flag, list, number, oneOf, record, type TypeOf, text, texts } fr
 /** The most steps that a chain lists. A run with more operations than this is too large for a whole chain. */
 export const STEPS_MAX = 60;
 
-/** With its number and time, a step of this length fills a line of 120 columns. */
-export const STEP_LENGTH_MAX = 105;
+/** With its number and time, a step of this length fills a line of 160 columns. */
+export const STEP_LENGTH_MAX = 145;
 
 const message = record('A message that the step receives, or that it sends and that never arrives.', {
   from: text('The sender.'),

@@ -2,20 +2,21 @@
 
 import type { Instant } from '../../../kernel/time.js';
 import type { NodeId, Reply, Request } from '../../../model/message.js';
-import { type Flight, messageOf, type Step } from '../../../sim/journal/step.js';
+import type { Flight, Step } from '../../../sim/journal/step.js';
 import type { Subject } from '../../run/job.js';
 import { learn, type Naming, type Nodes, nodeNames, processOn } from '../../run/node-names.js';
 import { changesText } from './changes-text.js';
 import { describe } from './describe.js';
-import { disputedIn, leavesOfStep, originsIn, storedBy } from './disputed.js';
-import { type Action, comparable, type Entry, type Scope } from './entry.js';
-import { factsOf, isLate } from './facts.js';
+import { disputedIn, originsIn } from './disputed.js';
+import { type Action, comparable, type Entry } from './entry.js';
+import { factsOf } from './facts.js';
 import { folded } from './fold.js';
 import { isClock, leavesOf } from './leaves.js';
 import { prematureIn } from './losses.js';
-import { isEqual, type Merged, merged } from './merge.js';
+import { type Merged, merged } from './merge.js';
 import { protocolChanges, protocolFieldsOf } from './protocol-state.js';
 import type { Scene } from './scene.js';
+import { scopesOf } from './scopes.js';
 import { eventText, sentTexts } from './step-text.js';
 import { changeTexts, withRanges } from './value-text.js';
 import { type Witnesses, witnessesOf } from './witnesses.js';
@@ -34,13 +35,7 @@ export function modelEntries(subject: Subject, steps: readonly Step[], nodes: No
     (event.kind === 'send' || event.kind === 'start') &&
     sent.every((each) => each.from === each.to || (arrived.has(each) && !facts.isDelayed(each)));
   const isDisputed = disputedIn(subject, all);
-  const origins =
-    subject.violation && !witnesses.condition
-      ? originsIn(
-          past.map((step) => ({ ...step, changes: protocolChanges(step, nodes) })),
-          isDisputed,
-        ).map(({ id }) => byId.get(id)!)
-      : [];
+  const origins = originsIn(subject, past, witnesses.steps[0]!, isDisputed, nodes);
   const alone = new Set([...witnesses.steps, ...origins]);
   const shown = past.filter((step) => alone.has(step) || !isImplied(step));
   const folds = folded(shown, alone, facts, (step) =>
@@ -63,7 +58,7 @@ export function modelEntries(subject: Subject, steps: readonly Step[], nodes: No
     ),
     premature: prematureIn(past, byId),
   };
-  const scopes = scopesOf(all, subject, scene);
+  const scopes = scopesOf(past, subject, scene);
   const entryOf = new Map<Merged | Flight | undefined, Entry>();
   return folds.map((fold) => {
     const first = fold[0]!;
@@ -145,46 +140,6 @@ function pastOf(all: readonly Merged[], { observed }: Witnesses): Merged[] {
     if (step.source !== undefined) past.add(step.source);
   }
   return all.filter((step) => past.has(step));
-}
-
-/** A step serves the request that it handles, or else that of the step that caused it. */
-function scopesOf(all: readonly Merged[], { operations }: Subject, scene: Omit<Scene, 'lineOf' | 'isShown'>) {
-  const { witnesses, origins, facts, nodes, isDisputed } = scene;
-  const marked = new Set([...witnesses.steps, ...origins]);
-  const senders = new Set([...marked].flatMap(({ source }) => [source, source?.source]));
-  const isOfOtherKey = ({ key }: Request) =>
-    key != null &&
-    operations.length > 0 &&
-    operations.every(({ operation }) => operation.key != null && !isEqual(operation.key, key));
-  const served = new Map<Merged | undefined, Scope>();
-  const scopes = new Map<Merged, Scope>();
-  for (const step of all) {
-    const { event, sent, source } = step;
-    const message = event.kind === 'send' ? sent[0]?.message : messageOf(step);
-    const request = message?.kind === 'request' ? (message as Request) : undefined;
-    const ofRequest =
-      request &&
-      (witnesses.requests.has(request.id) ? 'own' : isOfOtherKey(request) ? 'unrelated' : 'related');
-    const scope = (event.kind !== 'timer' && served.get(source)) || ofRequest;
-    if (scope !== undefined) served.set(step, scope);
-    const changes = facts.isQuiet(step) ? [] : protocolChanges(step, nodes);
-    const hasEffect =
-      changes.length > 0 ||
-      isLate(step, facts) ||
-      sent.some((each) => each.message.kind === 'reply' || scene.premature.has(each));
-    const scopeOf = (): Scope => {
-      if (marked.has(step) || event.kind === 'crash' || event.kind === 'restart') return 'marked';
-      if (senders.has(step)) return 'disputed';
-      if (facts.isIdle(step)) return 'idle';
-      if (scope === 'unrelated') return scope;
-      // Nearly every message carries a term that a rule names, but few carry a value.
-      const leaves =
-        witnesses.values.size > 0 ? leavesOfStep({ ...step, changes }) : changes.flatMap(storedBy);
-      return leaves.some(isDisputed) ? 'disputed' : hasEffect ? (scope ?? 'related') : 'without effect';
-    };
-    scopes.set(step, scopeOf());
-  }
-  return scopes;
 }
 
 /** Names a client by the process that a message belongs to, or else by the process of its latest request. */

@@ -3,12 +3,11 @@
 import { STEP_LENGTH_MAX } from '../../../analysis/results/chain.js';
 import { groupedBy } from '../../../kernel/collect.js';
 import type { Message, NodeId } from '../../../model/message.js';
-import { isObject } from '../../../sim/journal/mirror.js';
 import type { Change, Flight } from '../../../sim/journal/step.js';
 import { isLost, messageOf } from '../../../sim/journal/step.js';
 import { nameIn, nodeNames } from '../../run/node-names.js';
 import { storedBy } from './disputed.js';
-import { isClock, leavesOf } from './leaves.js';
+import { leavesOf } from './leaves.js';
 import { lostText } from './losses.js';
 import type { Merged } from './merge.js';
 import { protocolChanges, protocolFieldsOf, protocolPart } from './protocol-state.js';
@@ -24,8 +23,8 @@ interface Piece {
 /** The forms of one field, change or message, the shortest first. */
 type Choice = readonly Piece[];
 
-const WEIGHT = { repeated: 0, clock: 1, content: 2, former: 3, field: 4, change: 5, disputed: 6, outcome: 7 };
-const PIECE_LENGTH_MAX = 52;
+const WEIGHT = { repeated: 0, content: 1, former: 2, usual: 3, disputed: 4, outcome: 5 };
+const PIECE_LENGTH_MAX = 72;
 
 const piece = (text: string, weight: number): Piece => ({
   text: withinLength(text, PIECE_LENGTH_MAX),
@@ -52,9 +51,9 @@ export function oneLine(
     : own.map((change) => [
         piece(
           changeTexts([{ ...change, before: undefined }], names)[0]!.replace(' (was none)', ''),
-          weightOf(change, scene),
+          weightOf(change, own, scene),
         ),
-        piece(changeTexts([change], names)[0]!, Math.min(WEIGHT.former, weightOf(change, scene))),
+        piece(changeTexts([change], names)[0]!, Math.min(WEIGHT.former, weightOf(change, own, scene))),
       ]);
   const fields = fieldsOf(step, own, scene).map((each) => [each]);
   const sends = sendsOf(sent, scene);
@@ -69,34 +68,49 @@ export function oneLine(
     const textsOf = (choices: readonly Choice[]) =>
       choices.flatMap((each) => each.findLast((form) => kept.has(form))?.text ?? []);
     const isMissing = (choice: Choice) =>
-      choice[0]!.weight > WEIGHT.clock && !choice.some((form) => kept.has(form));
+      choice[0]!.weight > WEIGHT.repeated && !choice.some((form) => kept.has(form));
     const listOf = (choices: readonly Choice[]) =>
       [...textsOf(choices), ...(choices.some(isMissing) ? ['…'] : [])].join(', ');
     const content = textsOf(fields).length > 0 ? ` {${listOf(fields)}}` : '';
     const effects = [
-      listOf(changes),
-      textsOf(sends).length > 0 && `send${isPlural ? '' : 's'} ${listOf(sends)}`,
+      withShortPaths(listOf(changes)),
+      sends.length > 0 && `send${isPlural ? '' : 's'} ${listOf(sends)}`,
     ]
       .filter(Boolean)
       .join('; ');
     const head = `${event} `
       .replace(` ${kind} `, () => ` ${isLate ? 'late ' : ''}${kind}${content} `)
       .trimEnd();
-    return `${subject.join(', ')} ${head}${effects && `: ${effects}`}${ending}`;
+    const action = step.event.kind === 'send' ? effects : `${head}${effects && `: ${effects}`}`;
+    return `${subject.join(', ')} ${action}${ending}`;
   };
-  for (const each of [changes, sends, fields].flat(2).sort((a, b) => b.weight - a.weight)) {
+  for (const each of [changes, sends, fields]
+    .flat(2)
+    .sort((a, b) => b.weight - a.weight || a.text.length - b.text.length)) {
     kept.add(each);
     if (line().length > STEP_LENGTH_MAX && kept.size > 1) kept.delete(each);
   }
   return withinLength(line());
 }
 
-const weightOf = (change: Change, { isDisputed }: Scene): number =>
-  storedBy(change).some(isDisputed) || typeof change.after === 'string'
-    ? WEIGHT.disputed
-    : isClock(change)
-      ? WEIGHT.clock
-      : WEIGHT.change;
+/** Names an object only once for neighbouring changes of its fields: `vote.term = 2, .value = 7`. */
+function withShortPaths(changes: string): string {
+  let last = '';
+  return changes.replace(
+    /(?<=^|, )([\w./[\]]*?)(\.?\w+|\[[^\]]*\])(?= [^:])/g,
+    (whole, parent: string, field: string) => {
+      const isRepeated = parent === last && field.startsWith('.');
+      last = parent;
+      return isRepeated ? field : whole;
+    },
+  );
+}
+
+function weightOf(change: Change, all: readonly Change[], { isDisputed }: Scene): number {
+  if (!storedBy(change).some(isDisputed)) return WEIGHT.usual;
+  // Why a node takes a value says more than a second place in which it stores it.
+  return all.find(({ after }) => after === change.after) === change ? WEIGHT.disputed : WEIGHT.former;
+}
 
 function entriesOf(message: Message, node: NodeId, { nodes }: Scene): (readonly [string, unknown])[] {
   const declared = protocolFieldsOf(node, nodes);
@@ -118,13 +132,13 @@ function fieldsOf(step: Merged, changes: readonly Change[], scene: Scene): Piece
   return entriesOf(message, step.node, scene).map(([name, value]) => {
     const leaves = leavesOf(value, name);
     const isRepeated = leaves.length > 0 && leaves.every((leaf) => stored.has(String(leaf)));
-    const weight = isRepeated
-      ? WEIGHT.repeated
-      : leaves.some(scene.isDisputed)
-        ? WEIGHT.disputed
-        : isObject(value)
-          ? WEIGHT.content
-          : WEIGHT.field;
+    const isStored = typeof value === 'string' && changes.some(({ after }) => after === value);
+    const weight =
+      isRepeated || isStored
+        ? WEIGHT.repeated
+        : leaves.some(scene.isDisputed)
+          ? WEIGHT.disputed
+          : WEIGHT.usual;
     return piece(`${name}: ${valueText(value, name, names)}`, weight);
   });
 }
@@ -160,7 +174,7 @@ function sendsOf(sent: readonly Flight[], scene: Scene): Choice[] {
               .map(([name, value]) => `${name}: ${valueText(value, name, names)}`)
               .join(', ');
       return [
-        { text: what + note, weight: isCall || note ? WEIGHT.outcome : WEIGHT.change },
+        { text: what + note, weight: WEIGHT.outcome },
         {
           text: `${what}${content ? ` {${content}}` : ` to ${receivers(flights)}`}${note}`,
           weight: WEIGHT.content,

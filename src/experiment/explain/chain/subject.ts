@@ -45,6 +45,12 @@ export function subjectOf(
       const aftermathTo = Math.min(at ?? onset.at, onset.at + Math.floor(lengthOf(EVENTS.max, record)));
       return { ...ofViolation(violation, record), aftermathTo, expectation: text };
     }
+    if (verdict === 'fail' && expectation.kind === 'converges' && at !== undefined && thrown === undefined) {
+      // No single step is to blame, so the whole group is observed until its deadline.
+      const { group, text } = expectation;
+      const violation = { group, rule: '', node: `${group}/1`, at, explanation: reason };
+      return { ...ofViolation(violation, record), aftermathTo: at, expectation: text };
+    }
     if (verdict !== 'fail' || expectation.kind !== 'invariant') continue;
     const { group, rule } = expectation;
     const own = violations.find((each) => each.group === group && each.rule === (rule ?? each.rule));

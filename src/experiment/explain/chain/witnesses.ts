@@ -42,7 +42,7 @@ function ofViolation(
     // A liveness condition leaves no mark on a step, and steps without a change may follow at the same instant.
     own.findLast(({ changes, until }) => isLiveness && until >= at && changes.length > 0) ??
     // An exception ends its step before the violation is recorded.
-    own.at(-1);
+    own.findLast(({ changes }) => rule !== '' || changes.length > 0);
   const isObserved = (step: Merged) =>
     nodes[step.node]!.group === nodes[last!.node]!.group && (isLiveness || step.id <= last!.id);
   return {
