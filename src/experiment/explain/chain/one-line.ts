@@ -67,8 +67,7 @@ export function oneLine(
   const line = () => {
     const textsOf = (choices: readonly Choice[]) =>
       choices.flatMap((each) => each.findLast((form) => kept.has(form))?.text ?? []);
-    const isMissing = (choice: Choice) =>
-      choice[0]!.weight > WEIGHT.repeated && !choice.some((form) => kept.has(form));
+    const isMissing = (choice: Choice) => !choice.some((form) => kept.has(form));
     const listOf = (choices: readonly Choice[]) =>
       [...textsOf(choices), ...(choices.some(isMissing) ? ['…'] : [])].join(', ');
     const content = textsOf(fields).length > 0 ? ` {${listOf(fields)}}` : '';
