@@ -40,10 +40,13 @@ function spec(data: ReportData): Spec {
   const { borders_s, events } = shown;
   const span: Span = [0, borders_s.at(-1)!];
   const trial = result.phases?.trial;
-  const lead = trial === undefined ? leadBound(data) : undefined;
+  const lead = trial === undefined && !result.errorBudgets ? leadBound(data) : undefined;
   const step = median(borders_s.slice(1).map((to, i) => to - borders_s[i]!));
   const seed = `seed ${short(shown.seed, 24)}`;
-  const run = trial === undefined ? `the run with ${seed}` : `the trial with ${trial}`;
+  const run =
+    trial === undefined
+      ? `the ${result.errorBudgets ? 'time between failures' : 'run'} with ${seed}`
+      : `the trial with ${trial}`;
   const among = trial === undefined && result.seeds.length > 1 ? `, one of ${result.seeds.length}` : '';
   return frame(
     result,

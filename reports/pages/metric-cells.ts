@@ -24,7 +24,7 @@ export function metricText(value: number, unit: string): string {
   const currency = currencyOf(unit);
   if (currency !== undefined) return formatCost(currency)(value);
   if (unit !== 'ratio') return formatNumber(value);
-  return value > 0.999 && value < 1 ? formatNines(value) : formatRatio(value);
+  return value > 0.998 && value < 1 ? formatNines(value) : formatRatio(value);
 }
 
 /** An interval such as `766 ms to 1.21 s` or `90.7 to 97.4 ms`; a common unit is written once. */

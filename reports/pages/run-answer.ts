@@ -129,7 +129,7 @@ function passed(result: Result): string {
   const violated = informational.filter(({ finding }) => finding === 'fail').map(({ text }) => text);
   const but = violated.length === 0 ? '' : `; not required, but violated: ${listed(violated, CLAUSES_MAX)}`;
   const { length } = expectations;
-  if (length === 0) return `no expectation is stated${clientText(result)}${but}`;
+  if (length === 0) return `no expectation is stated${result.errorBudgets ? '' : clientText(result)}${but}`;
   const lead =
     length === 1 ? '' : length === 2 ? 'Both expectations pass: ' : `All ${length} expectations pass: `;
   return `${lead}${clauses.join(', and ')}${but}`;

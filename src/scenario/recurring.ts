@@ -42,3 +42,9 @@ export const indicatorsOf = cached(
       : clients.filter((group) => !isListener(group)).map(({ name }) => ({ of: name, operation: undefined }));
   },
 );
+
+/** Whether an expectation has an error budget, or is about the time between failures. */
+export const isDecidableWithRates = (each: Expectation): boolean =>
+  indicatorOf(each) !== undefined ||
+  each.kind === 'cost' ||
+  (each.kind === 'bound' && each.during === 'outside faults');

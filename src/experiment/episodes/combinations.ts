@@ -2,11 +2,12 @@
  * Chooses the combinations of failures to simulate, and gives each its rate.
  *
  * Parts fail independently, so the number of failed parts of each recurring fault is binomial, whatever the distributions
- * of its times. The combinations form a tree. A child adds one failure, of the same fault or of a more common one, and
+ * of its times. The combinations form a tree. A child adds one failure, of the same fault or of a shorter one, and
  * stands for all combinations below it until those are simulated too. The most probable child is simulated next.
  */
 
 import { isIdle } from '../../analysis/run-record.js';
+import type { Cost } from '../../analysis/stats/episodes.js';
 import { meanLossOf, meanOfCurve, shareAfterFirst } from '../../analysis/stats/episodes.js';
 import { greatest, groupedBy, numbersFrom, sumOf } from '../../kernel/collect.js';
 import { exp } from '../../kernel/math/exp.js';
@@ -72,7 +73,7 @@ export function runCombinations(calm: Calm, recurring: Recurring, allowance: num
   const episodes: Episode[] = [];
   const lost = [...usual];
   const found = { events: 0, choices: 1 };
-  const leftOut = () => sumOf(open, ({ share }) => share);
+  const leftOut = () => sumOf(open, exposureOf);
   const matters = ({ budget = 0 }: Indicator, i: number) => {
     const work = (workOf(scenario, found) + RUN_OVERHEAD * episodes.length) / allowance;
     if (work < FLOOR.work / 2 && leftOut() > Math.max(NEGLIGIBLE.time, NEGLIGIBLE.ofLoss * lost[i]!))
@@ -84,16 +85,42 @@ export function runCombinations(calm: Calm, recurring: Recurring, allowance: num
     );
   };
   while (open[0]?.state === root || indicators.some(matters)) {
-    const branch = open[0]!.state === root ? open[0]! : greatest(open, ({ share }) => share)!;
+    const branch = open[0]!.state === root ? open[0]! : greatest(open, exposureOf)!;
     open.splice(open.indexOf(branch), 1);
     const { episode, state, events } = follow(branch, calm, recurring, inspect);
-    episodes.push(episode);
+    episodes.push(inEitherOrder(episode, branch, episodes, faults));
     found.events += events;
     if (branch.alike[0]!.hasState) found.choices = Math.max(found.choices, branch.alike.length);
     for (const i of lost.keys()) lost[i]! += meanLossOf(hazardOf(episode, faults, i), period);
     if (state !== undefined) open.push(...branchesOf(state, faults, parts));
   }
   return { ...found, episodes, parts, leftOut: leftOut() };
+}
+
+/** Even an instantaneous failure takes some time to recover from. */
+const exposureOf = ({ share, rate }: Branch): number => Math.max(share, rate * SECOND);
+
+/**
+ * Harm that needs failures of different faults together also begins if they come in the other order, and it ends with the
+ * first repair. It is thus more frequent and shorter by the same factor. Other harm belongs to the last failure alone.
+ */
+function inEitherOrder(
+  episode: Episode,
+  { state, fault, alike }: Branch,
+  known: readonly Episode[],
+  faults: readonly RecurringFault[],
+): Episode {
+  const { costs, rate, scale } = episode;
+  const alone = known.find((each) => each.fault === fault && each.names.join() === nameWithRole(alike[0]!));
+  const levelOf = ({ untilRepair, lasting }: Cost) =>
+    Math.max(0, untilRepair.slope, lasting.points.at(-1)![1]);
+  if (alone === undefined || costs.every((each, i) => levelOf(each) <= 2 * levelOf(alone.costs[i]!)))
+    return episode;
+  const repairs = sumOf(state.failures, (each) =>
+    each.fault === fault ? 0 : 1 / mean(faults[each.fault]!.mttr),
+  );
+  const factor = 1 + scale * mean(faults[fault]!.mttr) * repairs;
+  return { ...episode, rate: rate * factor, scale: scale / factor };
 }
 
 type Inspect = EpisodePlan<State['parts']>['inspect'];
@@ -122,8 +149,7 @@ const intact = (
   });
 
 function branchesOf(state: State, faults: readonly RecurringFault[], parts: readonly number[]): Branch[] {
-  const downOf = (fault: number) => parts[fault]! * downShareOf(faults[fault]!);
-  const order = [...faults.keys()].sort((a, b) => downOf(a) - downOf(b));
+  const order = [...faults.keys()].sort((a, b) => mean(faults[b]!.mttr) - mean(faults[a]!.mttr));
   let { weight } = state;
   return order.slice(order.indexOf(state.failures.at(-1)?.fault ?? order[0]!)).flatMap((fault) => {
     const failed = state.failures.filter((each) => each.fault === fault);

@@ -132,7 +132,8 @@ const sourcesOf = (faults: readonly RecurringFault[], runs: Runs, all: readonly 
     parts: runs[0]!.episodes!.parts[i]!,
     uptime: lawOf(mtbf),
     downtime: lawOf(mttr),
-    hazards: all.flatMap(({ fault, hazard }) => (fault === i ? hazard : [])),
+    // Overlaps can make the rates add up to a little more than the failures, which must not be at the expense of rare ones.
+    hazards: all.flatMap(({ fault, hazard }) => (fault === i ? hazard : [])).sort((a, b) => a.rate - b.rate),
   }));
 
 interface Costed extends Episode {

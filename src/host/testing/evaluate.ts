@@ -14,6 +14,7 @@ import { UsageError } from '../../kernel/thrown.js';
 import { type Expectation, keywordAndDataOf } from '../../scenario/expectations/index.js';
 import { formatProblems } from '../../scenario/format-problems.js';
 import { readExpectation } from '../../scenario/read-expectation.js';
+import { isDecidableWithRates } from '../../scenario/recurring.js';
 import { currentExpectation } from '../../scenario/upgrade.js';
 import { RENAMES } from '../renames.js';
 import { evaluatorOf, outcomeOfRun, type Run, type Runnable } from './run.js';
@@ -39,6 +40,8 @@ export interface EvaluatedExpectation {
 export function expectationOf(written: string, { scenario, models }: Runnable): Expectation {
   const text = currentExpectation(written, RENAMES);
   const read = readExpectation(text, scenario, models);
+  if (read.ok && scenario.timing?.recurring && !isDecidableWithRates(read.value))
+    throw new UsageError(`${text} has no error budget, so it cannot be decided for faults with an mtbf`);
   if (read.ok) return read.value;
   const { offset, ...details } = read.problem;
   const problem = {

@@ -8,7 +8,7 @@ import type { ParseContext } from '../../language/section.js';
 import { hasRate } from '../../sim/faults/read.js';
 import { isListener } from '../../sim/workload/client-group.js';
 import type { Expectation } from '../expectations/index.js';
-import { indicatorOf, indicatorsOf } from '../recurring.js';
+import { indicatorsOf, isDecidableWithRates } from '../recurring.js';
 import type { Scenario } from '../scenario.js';
 import { nodeIn } from '../settings.js';
 import type { Recurring } from '../stated-times.js';
@@ -38,7 +38,7 @@ export function checkRecurring(context: ParseContext, root: Node, scenario: Scen
     context.report(nodeIn(root, path) ?? root, path, problem);
   for (const section of ['expect', 'observe'] as const)
     for (const [i, each] of scenario[section].entries())
-      if (indicatorOf(each) === undefined && !isOfSteadyState(each))
+      if (!isDecidableWithRates(each))
         report(`${section}.${i}`, {
           expected: 'a bound with an error budget, such as availability(users) > 99.9% or p99(users) < 1s',
           received: each.text,
@@ -86,6 +86,3 @@ function alternativeTo(each: Expectation): string {
   if (each.kind === 'in every') return 'state the window as the duration, or ';
   return each.kind === 'bound' && !each.station ? 'add "outside faults", or ' : '';
 }
-
-const isOfSteadyState = (each: Expectation): boolean =>
-  each.kind === 'cost' || (each.kind === 'bound' && each.during === 'outside faults');

@@ -69,6 +69,20 @@ test('two of three', async () => {
   expectWithin(0.05, (await budgetOf(text, 3)).lost, two! + three!);
 });
 
+test.each([60, 3600])(
+  'two unlike nodes are down together as often and as long as theory says (%i s)',
+  async (short) => {
+    const faults = `{ crash: api/1, mtbf: 2d, mttr: ${short}s }, { crash: api/2, mtbf: 5d, mttr: 1h }`;
+    const { causes } = await budgetOf(
+      oneNode(faults).replace('service,', 'service, count: 2,').replace('api, arr', 'api, attempts: 2, arr'),
+      3,
+    );
+    const together = (short / (2 * DAY + short) / 121) * 30 * DAY;
+    expectWithin(0.05, 60 * causes[0]!.minutes.value, together);
+    expectWithin(0.05, causes[0]!.episodes, together * (1 / short + 1 / 3600));
+  },
+);
+
 test('the remedy of a slow failover is a faster one', async () => {
   const { result } = await advised(store(PAIR, '99.999%').replace('1d', '30d'));
   expect(result.verdict).toBe('fail');
