@@ -11,7 +11,7 @@
  * `kit/raft/storage.ts` writes all state that must survive a crash.
  */
 
-import { electsLeader, type Model, type NodeId, type NodeView } from '../../src/model/index.js';
+import { defaultRules, electsLeader, type Model, type NodeId, type NodeView } from '../../src/model/index.js';
 import { withCapacity } from '../kit/capacity.js';
 import { recordsInCommand, withEngine } from '../kit/engine/store.js';
 import { fencedBy } from '../kit/fencing.js';
@@ -32,8 +32,9 @@ import { syncLog } from '../kit/raft/storage.js';
 import { admin, assumes, sometimes } from '../kit/raft/testing.js';
 import { measures, type Raft, RULES } from '../kit/raft/types.js';
 import { withReplay } from '../kit/replayed-log.js';
+import { FREE_REPLICATION, withReplicationCost } from '../kit/replication-cost.js';
 import { withinGroup } from '../kit/rule.js';
-import { heartbeats, leaderDemand } from '../kit/store-demand.js';
+import { heartbeats, heartbeatWork, leaderDemand } from '../kit/store-demand.js';
 import { withStrandedWrites } from '../kit/stranded-writes.js';
 import { withMessageCount } from './message-count.js';
 
@@ -48,8 +49,7 @@ const store: Model<Raft> = {
     'Snapshots are sent whole, not in chunks. Learners exist only while they catch up during a membership' +
     ' change. Only the leader serves reads, except with `reads: stale`. Clients do not register sessions,' +
     ' and at most 100,000 sessions are kept. If a record in the middle of the log is lost, the node ' +
-    'truncates its log there and may vote before the log is repaired. Replication messages and ' +
-    'snapshots use no processor time, and applying a write does not occupy a core.',
+    'truncates its log there and may vote before the log is repaired. Snapshots use no processor time.',
   operations: OPERATIONS,
   countMax: 1000,
   params,
@@ -57,7 +57,7 @@ const store: Model<Raft> = {
   primary: 'optional',
   measures,
   rules: RULES,
-  traits: [fencedBy('fencing'), electsLeader(true)],
+  traits: [fencedBy('fencing'), electsLeader(true), defaultRules({ events: () => FREE_REPLICATION })],
   checkParams: ({ heartbeat, lease, initialMembers }, _groupsOf, _changesSize, _duration, nodes) => [
     withinGroup('initialMembers', initialMembers, nodes, 'the number of nodes'),
     heartbeat >= lease && { param: 'heartbeat', problem: 'a time shorter than the parameter "lease"' },
@@ -65,7 +65,7 @@ const store: Model<Raft> = {
   demand: {
     request: ({ reads }, load) =>
       leaderDemand(load, { acks: majorityOf(load.nodes) - 1, reads: READS[reads] }),
-    perSecond: ({ heartbeat }) => heartbeats(heartbeat),
+    perSecond: ({ heartbeat }, load) => [heartbeats(heartbeat), heartbeatWork(load, heartbeat)],
   },
   init: (_durable, ctx) => start(ctx),
   after: syncLog,
@@ -99,7 +99,14 @@ const withoutEngine = withCapacity(
   executes,
 );
 
-export const raft = withEngine(withoutEngine, recordsInCommand);
+const withCost = withReplicationCost(withoutEngine, {
+  commit: (state) => state,
+  followers: ({ role, peers }) => (role === 'leader' ? peers.all.length : 0),
+  round: ({ round }) => round,
+  recordsIn: recordsInCommand,
+});
+
+export const raft = withEngine(withCost, recordsInCommand);
 
 /** Returns the voters of the latest cluster configuration. Spare and removed servers do not count as replicas. */
 function replicas(nodes: readonly NodeView<State>[]): readonly NodeId[] {

@@ -32,6 +32,7 @@ import { type LeaderFollower, RULES } from '../kit/leader-follower/types.js';
 import { majorityOf } from '../kit/majority.js';
 import { replayResources } from '../kit/replay.js';
 import { withLag } from '../kit/replayed-log.js';
+import { FREE_REPLICATION, withReplicationCost } from '../kit/replication-cost.js';
 import { callOneOf } from '../kit/routing-demand.js';
 import {
   acksOf,
@@ -39,6 +40,7 @@ import {
   exchangeOf,
   executed,
   heartbeats,
+  heartbeatWork,
   replicated,
   transacted,
 } from '../kit/store-demand.js';
@@ -138,7 +140,7 @@ const store: Model<Database> = {
     'SQL, indexes and vacuum: their cost belongs in `service`. Connections cost nothing and stay open, ' +
     'unless the caller’s policy has a `connection`. The nodes elect the primary among themselves, so an automatic failover needs a majority. With two nodes ' +
     'or a manual failover, no majority is needed, and a partition can leave two primaries. A synchronous pair without `strictSync` has an arbiter instead, which never fails and is on the side of most callers in a partition. A partitioned primary serves its clients until it learns ' +
-    'of its successor. Replay uses no core and never cancels queries. Only the table of the `migration` has a table lock. The outbox relay runs inside the primary and adds no load.',
+    'of its successor. Replay never cancels queries. Only the table of the `migration` has a table lock. The outbox relay runs inside the primary and adds no load.',
   operations: OPERATIONS,
   countMax: 100,
   params,
@@ -175,6 +177,7 @@ const store: Model<Database> = {
         failoverAfter: 'a replica is promoted',
         deadlockTimeout: 'a deadlock is found within a shard',
         queueLimit: { queueOf: 'maxConnections' },
+        ...FREE_REPLICATION,
       }),
     }),
     delivers({
@@ -195,7 +198,11 @@ const store: Model<Database> = {
   demand: {
     request: databaseDemand,
     // The resource `replay` is idle without replicas or writes.
-    perSecond: (p) => [heartbeats(heartbeatOf(p.failoverAfter)), demand.use('replay', 1, 0)],
+    perSecond: (p, load) => [
+      heartbeats(heartbeatOf(p.failoverAfter)),
+      heartbeatWork(load, heartbeatOf(p.failoverAfter)),
+      demand.use('replay', 1, 0),
+    ],
   },
   init: start,
   after(state, ctx) {
@@ -252,7 +259,14 @@ const store: Model<Database> = {
   monitor,
 };
 
-export const database = withEngine(withDroppedTables(store), recordsIn);
+const withCost = withReplicationCost(withDroppedTables(store), {
+  commit: ({ log }) => log.commit,
+  followers: ({ log }) => (log instanceof StreamingLog ? log.protocol.peers.size : 0),
+  round: ({ log }) => (log instanceof StreamingLog ? log.protocol.round : 0),
+  recordsIn,
+});
+
+export const database = withEngine(withCost, recordsIn);
 
 /** Selects the most recently promoted primary, or no node during a failover. */
 const primaryOf = (nodes: readonly NodeView<State>[]): readonly NodeView<State>[] =>

@@ -16,7 +16,7 @@ interface Checkpoint<LogRecord, Data> {
 export class LocalLog<LogRecord, Data> {
   readonly leader = undefined;
   private readonly pending = new Fifo<LogRecord>();
-  private readonly commit = noWrites();
+  readonly commit = noWrites();
   private file = 'log';
   /** The following fields count log records. */
   private checkpointed = 0;

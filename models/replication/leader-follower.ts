@@ -6,7 +6,7 @@
  * detection, fencing and the repair of logs are cited in their files in `kit/leader-follower/`.
  */
 
-import type { Model } from '../../src/model/index.js';
+import { defaultRules, type Model } from '../../src/model/index.js';
 import { withCapacity } from '../kit/capacity.js';
 import { lastIndexOf, syncLog } from '../kit/durable-log.js';
 import { recordsInCommand, withEngine } from '../kit/engine/store.js';
@@ -15,6 +15,7 @@ import { entriesOf, machineEntries, OPERATIONS } from '../kit/key-value.js';
 import { applyCommitted } from '../kit/leader-follower/apply.js';
 import { executes } from '../kit/leader-follower/client.js';
 import { bytes, handlers, start } from '../kit/leader-follower/handlers.js';
+import { sendNew } from '../kit/leader-follower/leader.js';
 import { lagView, monitor } from '../kit/leader-follower/monitor.js';
 import { params } from '../kit/leader-follower/params.js';
 import { respondToReads } from '../kit/leader-follower/reads.js';
@@ -23,8 +24,9 @@ import { type LeaderFollower, measures, RULES, type State } from '../kit/leader-
 import { leaderSelectors } from '../kit/leaders.js';
 import { replayAfter } from '../kit/replay.js';
 import { withReplay } from '../kit/replayed-log.js';
+import { FREE_REPLICATION, withReplicationCost } from '../kit/replication-cost.js';
 import { acksWithinGroup } from '../kit/rule.js';
-import { acksOf, exchangeOf, heartbeats, leaderDemand } from '../kit/store-demand.js';
+import { acksOf, exchangeOf, heartbeats, heartbeatWork, leaderDemand } from '../kit/store-demand.js';
 
 const store: Model<LeaderFollower> = {
   name: 'replication/leader-follower',
@@ -36,8 +38,7 @@ const store: Model<LeaderFollower> = {
     'There are no snapshots and no membership changes. The first node is the initial leader. A node that ' +
     'returns from a partition starts an election, even if the leader is healthy. With asynchronous ' +
     'replication, a partitioned leader keeps acknowledging writes until it learns of its successor. ' +
-    'Replication messages use no processor time, and applying a write does not occupy a core. A node that ' +
-    'restarts applies the log on its disk at once. A follower learns of a commit with the next write or heartbeat.',
+    'A node that restarts applies the log on its disk at once. A follower learns of a commit with the next write or heartbeat.',
   operations: OPERATIONS,
   countMax: 1000,
   params,
@@ -45,7 +46,7 @@ const store: Model<LeaderFollower> = {
   primary: 'optional',
   measures,
   rules: RULES,
-  traits: [fencedBy('fencingTokens')],
+  traits: [fencedBy('fencingTokens'), defaultRules({ events: () => FREE_REPLICATION })],
   appliesWhen: {
     acks: { replication: ['semi-sync'] },
     syncTimeout: { replication: ['sync'] },
@@ -62,9 +63,10 @@ const store: Model<LeaderFollower> = {
       leaderDemand(load, {
         acks: acksOf(p, load),
         reads: p.reads === 'leader' ? 'leader' : 'any',
+        confirms: p.fencing && p.replication !== 'async',
         exchange: exchangeOf(load, false),
       }),
-    perSecond: ({ heartbeat }) => heartbeats(heartbeat),
+    perSecond: ({ heartbeat }, load) => [heartbeats(heartbeat), heartbeatWork(load, heartbeat)],
   },
   init(durable, ctx) {
     const state = start(durable, ctx);
@@ -90,4 +92,12 @@ const replicated = withReplay(store, {
   ...lagView,
 });
 
-export const leaderFollower = withEngine(withCapacity(replicated, executes), recordsInCommand);
+const withCost = withReplicationCost(withCapacity(replicated, executes), {
+  commit: (state) => state,
+  followers: ({ peers }) => peers.size,
+  round: ({ round }) => round,
+  recordsIn: recordsInCommand,
+  onBatch: sendNew,
+});
+
+export const leaderFollower = withEngine(withCost, recordsInCommand);

@@ -55,6 +55,8 @@ function textOf(
       return `${assumption}: requests used this memory while they waited for a thread, up to ${number} at a node`;
     case 'event':
       return `${assumption}: ${event} (${number} per run)`;
+    case 'free':
+      return `${assumption}: this work cost nothing, at a node that was ${Math.round(100 * amount)} % busy`;
     case 'waited':
       return `${assumption}: work waited, in a queue of ${number} on average`;
     case 'sent':

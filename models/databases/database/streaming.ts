@@ -8,6 +8,7 @@ import {
   type Request,
 } from '../../../src/model/index.js';
 import { entryAt, epochAt, lastIndexOf, syncLog } from '../../kit/durable-log.js';
+import type { GroupCommit } from '../../kit/group-commit.js';
 import { applyCommitted } from '../../kit/leader-follower/apply.js';
 import { checkpointOf } from '../../kit/leader-follower/checkpoint.js';
 import { handlers, bytes as protocolBytes, start } from '../../kit/leader-follower/handlers.js';
@@ -70,6 +71,10 @@ export class StreamingLog {
     // A restarted primary that has not been replaced resumes its role, unless it first hears from a successor.
     if (role !== 'leader' && led > 0 && led === highest)
       this.ctx.setTimer({ kind: 'suspect' }, 3 * this.ctx.params.heartbeat);
+  }
+
+  get commit(): GroupCommit {
+    return this.protocol;
   }
 
   get term(): number {

@@ -3,6 +3,7 @@
 import type { Context, Json, NodeId, Request, Ticket } from '../../../src/model/index.js';
 import type { Admitted, Served } from '../../kit/capacity.js';
 import type { Fences } from '../../kit/fencing.js';
+import type { GroupCommit } from '../../kit/group-commit.js';
 import type { Bulk, RULES } from '../../kit/leader-follower/types.js';
 import type { Engine, Leader, Sent } from '../../kit/transactions/types.js';
 import type { Command, Contents } from './contents.js';
@@ -13,6 +14,7 @@ import type { StreamingMessage } from './streaming.js';
 
 /** The write-ahead log: a `StreamingLog` if there are replicas, and otherwise a `LocalLog`. */
 export interface Log {
+  readonly commit: GroupCommit;
   /** Increases with every new primary. */
   readonly term: number;
   /** The primary, if this node knows it. */

@@ -14,8 +14,11 @@ export function beginRound(state: State, beat: boolean, ctx: Ctx): void {
   confirmRounds(state, ctx);
 }
 
-export const lastToSend = (state: State): number =>
-  state.isStreaming ? Math.min(state.durableIndex, state.backupIndex) : lastIndexOf(state);
+export function lastToSend(state: State): number {
+  if (state.isStreaming) return Math.min(state.durableIndex, state.backupIndex);
+  // If a batch takes processor time, its entries are sent together afterwards.
+  return state.needsCore ? Math.max(state.durableIndex, state.syncingIndex) : lastIndexOf(state);
+}
 
 export function send(state: State, peer: Peer, beat: boolean, ctx: Ctx): void {
   const prevIndex = peer.next - 1;

@@ -1,9 +1,17 @@
 /** Lists the unstated values that acted in the runs of a scenario. */
 import { type Assumed, DIRECTIONS, EFFECTS, isOfBandwidth } from '../../analysis/results/assumed.js';
 import { greatest, sumOf } from '../../kernel/collect.js';
-import { settingOf } from '../../scenario/defaults/unstated.js';
+import { settingOf, type Watch } from '../../scenario/defaults/unstated.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { RunSummary } from '../run/summary.js';
+
+/** The amounts up to which an effect is not listed. */
+const NEGLIGIBLE: Partial<Record<Watch['kind'], number>> = {
+  // Every node has at least one unit of a resource.
+  unlimited: 1,
+  // The largest measured cost, that of four replicas, almost tripled the load of a node.
+  free: 1 / 3,
+};
 
 /**
  * Returns the field `assumed` of a result. Each value appears once, with the first of its effects. Every node transfers
@@ -18,8 +26,7 @@ export function assumedIn(
     const meanOf = (effect: Assumed['effect']) =>
       sumOf(runs, ({ effects }) => effects?.[i]?.[effect] ?? 0) / runs.length;
     const possible = watch?.kind === 'traffic' ? [greatest(DIRECTIONS, meanOf)!] : EFFECTS;
-    // Every node has at least one unit of a resource.
-    const effect = possible.find((one) => meanOf(one) > (watch?.kind === 'unlimited' ? 1 : 0));
+    const effect = possible.find((one) => meanOf(one) > ((watch && NEGLIGIBLE[watch.kind]) ?? 0));
     if (effect === undefined) return [];
     const event = watch?.kind === 'event' && { event: watch.name };
     return [{ setting: settingOf(each), value, effect, ...event, amount: meanOf(effect) }];

@@ -2,7 +2,7 @@
 
 import { type Metrics, timeOf } from '../../analysis/metrics/metrics.js';
 import { nodesIn } from '../../analysis/metrics/of-record.js';
-import { resourcesIn } from '../../analysis/metrics/resource.js';
+import { resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
 import { evidenceIn, isRecorded, resultOf } from '../../analysis/observed.js';
 import { measuredPeriod } from '../../analysis/record/grid.js';
 import type { Assumed } from '../../analysis/results/assumed.js';
@@ -21,6 +21,8 @@ export function effectsOf({ group, watch }: Unstated, record: RunRecord, metrics
     sumOf(record.failedCalls ?? [], (each) =>
       each.caller === group && each.cause === cause && counts(each) ? each.count : 0,
     );
+  const resourceOf = (name: string) =>
+    resourcesIn(metrics).find((of) => of.group === group && of.name === name);
   switch (watch?.kind) {
     case undefined:
       return {};
@@ -53,9 +55,11 @@ export function effectsOf({ group, watch }: Unstated, record: RunRecord, metrics
         )?.busy ?? 0) / Math.max(1, timeOf(metrics, 'always'));
       return watch.isHardware ? { 'used hardware': busiest } : { used: busiest };
     }
+    case 'free': {
+      const resource = resourceOf(watch.resource);
+      return resource && resourceOf(watch.work)?.offered ? { free: utilisationOf(resource) ?? 0 } : {};
+    }
     case 'limit': {
-      const resourceOf = (name: string) =>
-        resourcesIn(metrics).find((of) => of.group === group && of.name === name);
       const resource = resourceOf(watch.resource);
       // Another parameter may have set the size of the same resource.
       if (!resource?.time || !(resource.isRate || Math.round(resource.capacity) === watch.capacity))

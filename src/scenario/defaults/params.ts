@@ -30,6 +30,7 @@ export function unstatedParams(
     sharesCores(group, nodes, models);
   const watchFor = (param: string, evidence: Evidence): Watch | undefined => {
     if (typeof evidence === 'string') return { kind: 'event', name: evidence };
+    if ('costOf' in evidence) return { kind: 'free', work: evidence.costOf, resource: evidence.at };
     if ('timeoutOf' in evidence) {
       const { timeoutOf, isHandshake } = evidence;
       return {

@@ -33,6 +33,8 @@ export type Watch =
     }
   /** A node uses more than one unit of an unlimited resource on average. */
   | { readonly kind: 'unlimited'; readonly resource: string; readonly isHardware: boolean }
+  /** The resource `work` has work that costs nothing at another resource, which is busy. */
+  | { readonly kind: 'free'; readonly work: string; readonly resource: string }
   /** Work uses memory while it waits for a thread. */
   | { readonly kind: 'waiting memory' }
   /** The nodes transfer data without a limit on their bandwidth. */

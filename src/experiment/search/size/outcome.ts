@@ -143,7 +143,7 @@ export function assumedAround(
 ): Pick<SizingResult, 'assumed'> {
   const own = answer?.evaluation.assumed ?? [];
   const beyond = (next?.evaluation.assumed ?? [])
-    .filter((each) => each.effect !== 'used' && each.effect !== 'used hardware' && !isOfBandwidth(each))
+    .filter((each) => !['used', 'used hardware', 'free'].includes(each.effect) && !isOfBandwidth(each))
     .filter(({ setting }) => own.every((each) => each.setting !== setting))
     .map((each) => ({ ...each, at: describe(next!.number).text }));
   return own.length + beyond.length === 0 ? {} : { assumed: [...beyond, ...own] };
