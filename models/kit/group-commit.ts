@@ -24,8 +24,6 @@ export interface GroupCommit {
   syncingSince: Duration;
   /** The time after which the sync in progress is replaced by a new one. */
   syncTimeout: Duration;
-  /** Whether a new sync must first get processor time; see `replication-cost.ts`. */
-  needsCore?: boolean;
 }
 
 /** The message that reports a completed sync. All writes up to number `writes` are durable. */
@@ -60,7 +58,6 @@ export function startSync(commit: GroupCommit, ctx: SyncContext): boolean {
 }
 
 function syncIfDue(commit: GroupCommit, ctx: SyncContext): boolean {
-  if (commit.needsCore && commit.syncingWrites === 0) return false;
   const now = ctx.monotonicClock();
   if (commit.syncingWrites === 0) commit.syncTimeout = SYNC_TIMEOUT;
   else if (now - commit.syncingSince < commit.syncTimeout || isCommitting(ctx)) return false;

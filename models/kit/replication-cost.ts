@@ -1,8 +1,8 @@
 /**
  * The processor time that a replicated log costs its leader and its followers.
  *
- * Most of it is paid for each batch, which is what one sync covers. A batch waits for a core before its sync, and takes
- * in the writes that arrive meanwhile, so a write costs less under load. The rule was measured with etcd 3.5.16,
+ * Most of it is paid for each batch, which is what one sync covers. A batch occupies a core after its sync, and the
+ * writes that arrive meanwhile form the next one, so a write costs less under load. The rule was measured with etcd 3.5.16,
  * PostgreSQL 18.6 and Valkey 9.1.0; see docs/how-to/choose-replication.md.
  */
 import {
@@ -14,9 +14,10 @@ import {
   type Model,
   type ModelTypes,
   type ParamsOf,
+  type Received,
   withChanges,
 } from '../../src/model/index.js';
-import type { GroupCommit } from './group-commit.js';
+import type { GroupCommit, Synced } from './group-commit.js';
 
 export const replicationCostParams = withChanges(
   {
@@ -54,8 +55,7 @@ interface Log<T extends ModelTypes, Entry> {
 }
 
 /** The part of a node's state that exists only if replication has a cost. */
-interface Spending {
-  hasBatchJob: boolean;
+export interface Spending {
   hasRoundJob: boolean;
   /** The last round that the node has paid for. */
   round: number;
@@ -71,7 +71,10 @@ export function withReplicationCost<T extends ModelTypes, Entry>(
 ): Model<T> {
   type State = T['state'] & { spending?: Spending };
   type Append = { readonly kind: 'append'; readonly entries: readonly Entry[]; readonly round: number };
-  const { append } = store.on as unknown as { append: Handler<T, Append> };
+  const { append, synced } = store.on as unknown as {
+    append: Handler<T, Append>;
+    synced: Handler<T, Synced>;
+  };
   const after = store.after!;
   return {
     ...store,
@@ -79,20 +82,20 @@ export function withReplicationCost<T extends ModelTypes, Entry>(
     init(durable: unknown, ctx: Ctx, prepared: unknown) {
       const state = store.init(durable, ctx, prepared) as State;
       if (Object.keys(replicationCostParams).every((name) => ctx.params[name].isZero)) return state;
-      state.spending = { hasBatchJob: false, hasRoundJob: false, round: 0 };
-      log.commit(state).needsCore = true;
+      state.spending = { hasRoundJob: false, round: 0 };
       return state;
     },
     after(state: State, ctx: Ctx) {
+      if (state.spending === undefined) return after(state, ctx);
+      const { syncingWrites } = log.commit(state);
       after(state, ctx);
-      if (state.spending === undefined) return;
+      if (log.commit(state).syncingWrites !== syncingWrites) log.onBatch?.(state, ctx);
       const followers = log.followers(state);
-      payForBatch(state.spending, log.commit(state), followers, ctx);
       if (followers > 0) payForRound(state.spending, log.round(state), followers, ctx);
     },
     on: {
       ...store.on,
-      append(state: State, message: Append & { from: number }, ctx: Ctx) {
+      append(state: State, message: Received<Append>, ctx: Ctx) {
         if (state.spending === undefined) return append(state, message, ctx);
         const commit = log.commit(state);
         const before = commit.writes;
@@ -104,14 +107,11 @@ export function withReplicationCost<T extends ModelTypes, Entry>(
         if (time > 0) ctx.serve('cores', time, undefined);
         return payForRound(state.spending, message.round, 1, ctx);
       },
-      batchServed(state: State, _message: unknown, ctx: Ctx) {
-        const commit = log.commit(state);
-        state.spending!.hasBatchJob = false;
-        commit.needsCore = false;
-        after(state, ctx);
-        commit.needsCore = true;
-        log.onBatch?.(state, ctx);
-      },
+      synced: (state: State, message: Received<Synced>, ctx: Ctx) =>
+        state.spending === undefined || message.writes !== log.commit(state).syncingWrites
+          ? synced(state, message, ctx)
+          : payForBatch(log.commit(state), log.followers(state), message, ctx),
+      batchServed: (state: State, { of }: { of: Received<Synced> }, ctx: Ctx) => synced(state, of, ctx),
       roundServed(state: State) {
         state.spending!.hasRoundJob = false;
       },
@@ -119,11 +119,11 @@ export function withReplicationCost<T extends ModelTypes, Entry>(
   } as unknown as Model<T>;
 }
 
-function payForBatch(spending: Spending, commit: GroupCommit, followers: number, ctx: Ctx): void {
-  if (spending.hasBatchJob || commit.syncingWrites > 0 || commit.writes === commit.durableWrites) return;
+function payForBatch(commit: GroupCommit, followers: number, of: Synced, ctx: Ctx): void {
   const { servicePerSync, servicePerReplica }: Params = ctx.params;
-  spending.hasBatchJob = true;
-  ctx.serve('cores', servicePerSync() + total(servicePerReplica, followers), { kind: 'batchServed' });
+  // The disk has responded, so the sync must not be repeated while it waits for a core.
+  commit.syncTimeout = Infinity;
+  ctx.serve('cores', servicePerSync() + total(servicePerReplica, followers), { kind: 'batchServed', of });
 }
 
 /** A round does not wait for its job. The rounds that begin meanwhile share the next one. */

@@ -69,13 +69,18 @@ export function exchangeOf(load: Load, isStreamed: boolean): Exchange {
   return { appends, responses: appends + syncs, sharesBatches: true };
 }
 
-/** The mean number of requests in a batch that occupies a core for `time`, and then waits for `wait`. */
-function batchSize(load: Load, time: number, wait: number, isLeader: boolean): number {
-  const { cores, service, replicaService = 0 } = storeOf(load);
-  const perNs = (load.isRead ? load.rate('read') : load.rate() - load.rate('read')) / SECOND;
-  // A batch takes longer if the requests themselves leave it less than a whole core.
-  const spare = cores - perNs * (isLeader ? service(load.operation) : load.isRead ? 0 : replicaService);
-  return spare > 0 ? perNs * (wait + time / Math.min(1, spare)) + exp(-perNs * wait) : Infinity;
+/** The mean size of batches that take `time` each. A batch has the requests that arrived during the last one, or else the next. */
+function batchSize(load: Load, time: number): number {
+  const during = ((load.isRead ? load.rate('read') : load.rate() - load.rate('read')) * time) / SECOND;
+  return during + exp(-during);
+}
+
+/** The time that a batch takes at the leader, which is longer if the requests leave it less than a whole core. */
+function timeAtLeader(load: Load, time: number): number {
+  const { cores, service } = storeOf(load);
+  const reads = load.rate('read');
+  const spare = cores - (reads * service('read') + (load.rate() - reads) * service(load.operation)) / SECOND;
+  return spare > 0 ? time / Math.min(1, spare) : Infinity;
 }
 
 /** Occupies a core of the leader and, without waiting for it, a core of each follower. */
@@ -100,8 +105,8 @@ function batchWork(load: Load, sharesBatches = false): Demand {
   const { servicePerSync = 0, servicePerReplica = 0, replicaService = 0 } = storeOf(load);
   const time = servicePerSync + (load.nodes - 1) * servicePerReplica;
   if (time + replicaService === 0) return false;
-  const size = batchSize(load, time, load.syncTime, true);
-  const received = sharesBatches ? size : batchSize(load, servicePerSync, load.syncTime, false);
+  const size = batchSize(load, load.syncTime + timeAtLeader(load, time));
+  const received = sharesBatches ? size : batchSize(load, load.syncTime + servicePerSync);
   return [
     atBothEnds(load, time / size, servicePerSync / received, load.isRead ? 0 : replicaService),
     time > 0 && [demand.wait(time - time / size), GROWING_BATCHES],
@@ -122,7 +127,7 @@ function confirmationWork(load: Load): Demand {
   const time = (load.nodes - 1) * (storeOf(load).servicePerReplica ?? 0);
   return (
     time > 0 && [
-      roundWork(load, 1 / batchSize(load, 0, Math.max(time, load.roundTrip()), true)),
+      roundWork(load, 1 / batchSize(load, Math.max(timeAtLeader(load, time), load.roundTrip()))),
       GROWING_BATCHES,
     ]
   );

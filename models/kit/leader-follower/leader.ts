@@ -45,7 +45,7 @@ export function lead(state: State, ctx: Ctx): void {
 export function append(state: State, command: Entry['command'], ctx: Ctx): Entry {
   const entry: Entry = { index: lastIndexOf(state) + 1, epoch: state.epoch, command };
   store(state, entry, ctx);
-  if (!state.isStreaming && !state.needsCore) sendNew(state, ctx);
+  if (!state.isStreaming && !state.spending) sendNew(state, ctx);
   return entry;
 }
 

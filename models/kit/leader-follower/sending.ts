@@ -16,8 +16,8 @@ export function beginRound(state: State, beat: boolean, ctx: Ctx): void {
 
 export function lastToSend(state: State): number {
   if (state.isStreaming) return Math.min(state.durableIndex, state.backupIndex);
-  // If a batch takes processor time, its entries are sent together afterwards.
-  return state.needsCore ? Math.max(state.durableIndex, state.syncingIndex) : lastIndexOf(state);
+  // If a batch takes processor time, its entries are sent together when its sync begins.
+  return state.spending ? Math.max(state.durableIndex, state.syncingIndex) : lastIndexOf(state);
 }
 
 export function send(state: State, peer: Peer, beat: boolean, ctx: Ctx): void {

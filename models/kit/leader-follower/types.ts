@@ -13,6 +13,7 @@ import type { DurableLog } from '../durable-log.js';
 import type { Synced } from '../group-commit.js';
 import type { Machine, Operation } from '../key-value.js';
 import type { Replay } from '../replay.js';
+import type { Spending } from '../replication-cost.js';
 import type { Streams } from '../replication-meter.js';
 import type { params } from './params.js';
 import type { Condition } from './testing.js';
@@ -125,6 +126,7 @@ export interface State extends DurableLog<Entry> {
    * applies an entry as soon as it has flushed it too.
    */
   readonly isStreaming: boolean;
+  readonly spending?: Spending;
   readonly fencing: boolean;
   /** Number of nodes that have a write on disk when it is acknowledged. The arbiter of a `database` changes it. */
   copies: number;
