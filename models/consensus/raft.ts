@@ -33,8 +33,9 @@ import { admin, assumes, sometimes } from '../kit/raft/testing.js';
 import { measures, type Raft, RULES } from '../kit/raft/types.js';
 import { withReplay } from '../kit/replayed-log.js';
 import { FREE_REPLICATION, withReplicationCost } from '../kit/replication-cost.js';
+import { heartbeatWork, replicationWork } from '../kit/replication-demand.js';
 import { withinGroup } from '../kit/rule.js';
-import { heartbeats, heartbeatWork, leaderDemand } from '../kit/store-demand.js';
+import { heartbeats, leaderDemand } from '../kit/store-demand.js';
 import { withStrandedWrites } from '../kit/stranded-writes.js';
 import { withMessageCount } from './message-count.js';
 
@@ -63,8 +64,12 @@ const store: Model<Raft> = {
     heartbeat >= lease && { param: 'heartbeat', problem: 'a time shorter than the parameter "lease"' },
   ],
   demand: {
-    request: ({ reads }, load) =>
-      leaderDemand(load, { acks: majorityOf(load.nodes) - 1, reads: READS[reads] }),
+    request: ({ reads, heartbeat }, load) =>
+      leaderDemand(load, {
+        acks: majorityOf(load.nodes) - 1,
+        reads: READS[reads],
+        work: replicationWork(load, { heartbeat, reads: READS[reads], sharesBatches: false }),
+      }),
     perSecond: ({ heartbeat }, load) => [heartbeats(heartbeat), heartbeatWork(load, heartbeat)],
   },
   init: (_durable, ctx) => start(ctx),

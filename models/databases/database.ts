@@ -33,6 +33,7 @@ import { majorityOf } from '../kit/majority.js';
 import { replayResources } from '../kit/replay.js';
 import { withLag } from '../kit/replayed-log.js';
 import { FREE_REPLICATION, withReplicationCost } from '../kit/replication-cost.js';
+import { heartbeatWork, replicationWork } from '../kit/replication-demand.js';
 import { callOneOf } from '../kit/routing-demand.js';
 import {
   acksOf,
@@ -40,7 +41,6 @@ import {
   exchangeOf,
   executed,
   heartbeats,
-  heartbeatWork,
   replicated,
   transacted,
 } from '../kit/store-demand.js';
@@ -86,9 +86,14 @@ function served(p: MeansOf<typeof params>, load: Load): Demand {
   const acks = acksOf(p, load);
   const elects = p.failover === 'automatic' && nodes > 2;
   const quorum = elects || p.replication === 'sync' ? majorityOf(nodes) : Math.min(nodes, 1 + acks);
+  const work = replicationWork(load, {
+    heartbeat: heartbeatOf(p.failoverAfter),
+    reads: 'any',
+    sharesBatches: true,
+  });
   return demand.on('primary', [
     demand.needs(hasArbiter(p, nodes) ? 1 : quorum),
-    connected(load, transacted(load, replicated(load, acks, exchangeOf(load, true)))),
+    connected(load, transacted(load, [work, replicated(load, acks, exchangeOf(load, true))])),
     !load.isRead && p.outbox !== 'none' && demand.later(relayed(p, load, acks)),
   ]);
 }

@@ -15,6 +15,7 @@ import {
   type ModelTypes,
   type ParamsOf,
   type Received,
+  type Resource,
   withChanges,
 } from '../../src/model/index.js';
 import type { GroupCommit, Synced } from './group-commit.js';
@@ -79,9 +80,13 @@ export function withReplicationCost<T extends ModelTypes, Entry>(
   return {
     ...store,
     params: { ...store.params, ...replicationCostParams },
+    resources(params: Params & ParamsOf<T['params']>) {
+      const own = store.resources!(params) as Record<string, Resource>;
+      return isFree(params) ? own : { ...own, cores: { ...own.cores, isElastic: true } };
+    },
     init(durable: unknown, ctx: Ctx, prepared: unknown) {
       const state = store.init(durable, ctx, prepared) as State;
-      if (Object.keys(replicationCostParams).every((name) => ctx.params[name].isZero)) return state;
+      if (isFree(ctx.params)) return state;
       state.spending = { hasRoundJob: false, round: 0 };
       return state;
     },
@@ -118,6 +123,9 @@ export function withReplicationCost<T extends ModelTypes, Entry>(
     },
   } as unknown as Model<T>;
 }
+
+const isFree = ({ servicePerSync, servicePerReplica, replicaService }: Params) =>
+  servicePerSync.isZero && servicePerReplica.isZero && replicaService.isZero;
 
 function payForBatch(commit: GroupCommit, followers: number, of: Synced, ctx: Ctx): void {
   const { servicePerSync, servicePerReplica }: Params = ctx.params;

@@ -5,15 +5,13 @@ import { type EngineSettings, KINDS } from './engine/params.js';
 import type { EngineKind, Transfer } from './engine/types.js';
 import { OPERATION_MAX } from './engine/volume.js';
 import { majorityOf } from './majority.js';
-import type { replicationCostParams } from './replication-cost.js';
 
 /** The means of a store's parameters, including the ones that wrappers such as `withEngine` add to its own type. */
-type Store = MeansOf<typeof capacityParams> &
-  Partial<MeansOf<typeof replicationCostParams>> & {
-    readonly engine?: EngineSettings | undefined;
-    readonly applyTime?: number;
-    readonly roundTrip?: number;
-  };
+type Store = MeansOf<typeof capacityParams> & {
+  readonly engine?: EngineSettings | undefined;
+  readonly applyTime?: number;
+  readonly roundTrip?: number;
+};
 
 const storeOf = (load: Load) => load.params as unknown as Store;
 
@@ -53,8 +51,6 @@ export const replayed = (load: Load): Demand => demand.use('replay', 1, storeOf(
 export interface Exchange {
   readonly appends: number;
   readonly responses: number;
-  /** Whether followers receive the leader's batches, instead of forming their own. */
-  readonly sharesBatches?: boolean;
 }
 
 /**
@@ -66,80 +62,15 @@ export function exchangeOf(load: Load, isStreamed: boolean): Exchange {
   const during = ((load.rate() - load.rate('read')) * load.syncTime) / SECOND;
   const syncs = 1 / (during + exp(-during));
   const appends = isStreamed ? syncs : 1;
-  return { appends, responses: appends + syncs, sharesBatches: true };
-}
-
-/** The mean size of batches that take `time` each. A batch has the requests that arrived during the last one, or else the next. */
-function batchSize(load: Load, time: number): number {
-  const during = ((load.isRead ? load.rate('read') : load.rate() - load.rate('read')) * time) / SECOND;
-  return during + exp(-during);
-}
-
-/** The time that a batch takes at the leader, which is longer if the requests leave it less than a whole core. */
-function timeAtLeader(load: Load, time: number): number {
-  const { cores, service } = storeOf(load);
-  const reads = load.rate('read');
-  const spare = cores - (reads * service('read') + (load.rate() - reads) * service(load.operation)) / SECOND;
-  return spare > 0 ? time / Math.min(1, spare) : Infinity;
-}
-
-/** Occupies a core of the leader and, without waiting for it, a core of each follower. */
-function atBothEnds(load: Load, leader: number, follower: number, perItem = 0): Demand {
-  const { cores } = storeOf(load);
-  return [
-    leader > 0 && demand.use('cores', cores, leader),
-    follower + perItem > 0 &&
-      demand.later(demand.on('every replica', demand.use('cores', cores, follower, { perItem }))),
-  ];
-}
-
-const GROWING_BATCHES = demand.ignores(
-  'that the batches of the log grow with the load, which raises the capacity',
-  {
-    resources: ['cores'],
-  },
-);
-
-/** One entry's share of the processor time of its batches; see `replication-cost.ts`. */
-function batchWork(load: Load, sharesBatches = false): Demand {
-  const { servicePerSync = 0, servicePerReplica = 0, replicaService = 0 } = storeOf(load);
-  const time = servicePerSync + (load.nodes - 1) * servicePerReplica;
-  if (time + replicaService === 0) return false;
-  const size = batchSize(load, load.syncTime + timeAtLeader(load, time));
-  const received = sharesBatches ? size : batchSize(load, load.syncTime + servicePerSync);
-  return [
-    atBothEnds(load, time / size, servicePerSync / received, load.isRead ? 0 : replicaService),
-    time > 0 && [demand.wait(time - time / size), GROWING_BATCHES],
-  ];
-}
-
-/** The processor time of a number of rounds of heartbeats. */
-function roundWork(load: Load, rounds: number): Demand {
-  const each = rounds * (storeOf(load).servicePerReplica ?? 0);
-  return each > 0 && demand.later(demand.on('primary', atBothEnds(load, (load.nodes - 1) * each, each)));
-}
-
-/** The processor time of the heartbeats of one second. */
-export const heartbeatWork = (load: Load, interval: number): Demand => roundWork(load, SECOND / interval);
-
-/** One read's share of the round that confirms the leadership. */
-function confirmationWork(load: Load): Demand {
-  const time = (load.nodes - 1) * (storeOf(load).servicePerReplica ?? 0);
-  return (
-    time > 0 && [
-      roundWork(load, 1 / batchSize(load, Math.max(timeAtLeader(load, time), load.roundTrip()))),
-      GROWING_BATCHES,
-    ]
-  );
+  return { appends, responses: appends + syncs };
 }
 
 /** Makes an entry of a log durable at the leader and, meanwhile, at `acks` followers. */
 export const committed = (
   load: Load,
   acks: number,
-  { appends, responses, sharesBatches }: Exchange = { appends: 1, responses: 1 },
+  { appends, responses }: Exchange = { appends: 1, responses: 1 },
 ): Demand => [
-  batchWork(load, sharesBatches),
   demand.replicate(ENTRY_BYTES + appends * HEADER_BYTES, responses * HEADER_BYTES),
   demand.wait(load.syncTime + (acks > 0 && load.nodes > 1 ? load.roundTrip() : 0)),
 ];
@@ -168,20 +99,16 @@ interface Led {
    * How reads are served: by `any` node, by the `leader` alone, after a round trip to a `quorum`, or through the `log`.
    */
   readonly reads: 'any' | 'leader' | 'quorum' | 'log';
-  /** Whether the leader starts a round of heartbeats for reads. By default, it does so with `quorum`. */
-  readonly confirms?: boolean;
   readonly exchange?: Exchange;
+  /** The processor time of replication. */
+  readonly work?: Demand;
 }
 
 /** A request to a key-value store whose nodes elect a leader by majority. */
-export function leaderDemand(
-  load: Load,
-  { acks, reads, confirms = reads === 'quorum', exchange }: Led,
-): Demand {
+export function leaderDemand(load: Load, { acks, reads, exchange, work = false }: Led): Demand {
   if (load.isRead && reads === 'any') return connected(load, executed(load));
   const agreed = load.isRead
     ? [
-        confirms && confirmationWork(load),
         reads === 'log' && committed(load, acks, exchange),
         reads === 'quorum' &&
           acks > 0 && [demand.replicate(HEADER_BYTES, HEADER_BYTES), demand.wait(load.roundTrip())],
@@ -189,7 +116,7 @@ export function leaderDemand(
     : replicated(load, acks, exchange);
   return demand.on('primary', [
     demand.needs(majorityOf(load.nodes)),
-    connected(load, [executed(load), agreed]),
+    connected(load, [executed(load), work, agreed]),
   ]);
 }
 

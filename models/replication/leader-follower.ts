@@ -25,8 +25,9 @@ import { leaderSelectors } from '../kit/leaders.js';
 import { replayAfter } from '../kit/replay.js';
 import { withReplay } from '../kit/replayed-log.js';
 import { FREE_REPLICATION, withReplicationCost } from '../kit/replication-cost.js';
+import { heartbeatWork, replicationWork } from '../kit/replication-demand.js';
 import { acksWithinGroup } from '../kit/rule.js';
-import { acksOf, exchangeOf, heartbeats, heartbeatWork, leaderDemand } from '../kit/store-demand.js';
+import { acksOf, exchangeOf, heartbeats, leaderDemand } from '../kit/store-demand.js';
 
 const store: Model<LeaderFollower> = {
   name: 'replication/leader-follower',
@@ -63,7 +64,11 @@ const store: Model<LeaderFollower> = {
       leaderDemand(load, {
         acks: acksOf(p, load),
         reads: p.reads === 'leader' ? 'leader' : 'any',
-        confirms: p.fencing && p.replication !== 'async',
+        work: replicationWork(load, {
+          heartbeat: p.heartbeat,
+          reads: p.reads === 'leader' && p.fencing && p.replication !== 'async' ? 'quorum' : 'any',
+          sharesBatches: true,
+        }),
         exchange: exchangeOf(load, false),
       }),
     perSecond: ({ heartbeat }, load) => [heartbeats(heartbeat), heartbeatWork(load, heartbeat)],

@@ -74,11 +74,16 @@ export interface Resource {
    * steady state needs this. Declare a held resource after the resources that only its holders use.
    */
   readonly isHeld?: boolean;
+  /** Whether some jobs are batches that grow while they wait. The servers can then be always busy without being overloaded. */
+  readonly isElastic?: true;
   /** See `MeterSpec.isInternal`. */
   readonly isInternal?: true;
 }
 
-/** A resource for a model that implements its own request queue. Hold one job in it for each waiting request. */
+/**
+ * A resource for a model that implements its own request queue. Hold one job in it for each waiting request. For a request
+ * that need not wait, release the job at once, so that the metrics count all requests.
+ */
 export const OWN_QUEUE: Resource = { servers: Infinity, queueLimit: 0, isQueue: true };
 
 /**

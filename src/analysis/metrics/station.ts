@@ -65,6 +65,8 @@ export interface StationMetrics {
   isAveraged?: true;
   /** Set if each node takes the work of its own partitions, so that no node can relieve another. */
   isPartitioned?: true;
+  /** See `Resource.isElastic`. */
+  readonly isElastic?: true | undefined;
   /** Set if the group has versions. */
   versions?: readonly VersionUsage[];
   readonly moments: Moments;
@@ -193,7 +195,7 @@ export const stationKey = (group: string, resource: string): string => `${group}
 /** Creates empty metrics for a resource, into which the metrics of runs can be merged. */
 export function emptyStation(
   of: Pick<StationMetrics, 'group' | 'resource' | 'servers' | 'nodes'> &
-    Partial<Pick<StationMetrics, 'moments' | 'isHeld' | 'queueLimit'>>,
+    Partial<Pick<StationMetrics, 'moments' | 'isHeld' | 'isElastic' | 'queueLimit'>>,
 ): StationMetrics {
   const { group, resource, servers, nodes, moments = ALL_MOMENTS, isHeld, queueLimit = Infinity } = of;
   return {
@@ -203,6 +205,7 @@ export function emptyStation(
     nodes,
     moments,
     isHeld,
+    ...(of.isElastic && { isElastic: of.isElastic }),
     queueLimit,
     time: 0,
     uptime: 0,

@@ -91,7 +91,11 @@ export interface ResourceSpec {
   /** Set if the capacity of 1 stands for a whole, such as a bandwidth, and not for one server. */
   readonly isShare?: true | undefined;
   /** Set if the resource serves jobs; see `StationMetrics`. */
-  readonly station?: { readonly nodes: number; readonly isHeld: boolean | undefined };
+  readonly station?: {
+    readonly nodes: number;
+    readonly isHeld: boolean | undefined;
+    readonly isElastic?: true;
+  };
 }
 
 export interface Resource extends ResourceSpec {

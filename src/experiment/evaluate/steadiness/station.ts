@@ -43,7 +43,10 @@ export interface Saturation extends Pick<StationMetrics, 'group' | 'resource'> {
 
 /** Sums over all runs of a station. */
 export interface StationSums
-  extends Pick<StationMetrics, 'group' | 'resource' | 'servers' | 'nodes' | 'isHeld' | 'queueLimit'> {
+  extends Pick<
+    StationMetrics,
+    'group' | 'resource' | 'servers' | 'nodes' | 'isHeld' | 'isElastic' | 'queueLimit'
+  > {
   /** For cores: whether a CPU limit allows less than they could do. */
   isThrottled: boolean;
   time: Duration;
@@ -81,6 +84,7 @@ export function createSums({
   servers,
   nodes,
   isHeld,
+  isElastic,
   queueLimit,
 }: StationMetrics): StationSums {
   const counts = { time: 0, busy: 0, present: 0, arrivals: 0, atMost: 0, served: 0, dropped: 0, sojourn: 0 };
@@ -90,6 +94,7 @@ export function createSums({
     servers,
     nodes,
     isHeld,
+    isElastic,
     queueLimit,
     ...counts,
     isThrottled: false,
@@ -213,8 +218,10 @@ function measured(sums: StationSums, roomMax: number): LoadedQueue {
   const service = busy / Math.max(1, served);
   const loses = dropped > 0;
   const busiest = Math.max(sums.busiest, (busy * atMost) / Math.max(1, arrivals));
+  // Elastic work fills the idle time, so only the number of jobs shows the load. In M/M/1, it is load / (1 - load).
+  const loadMax = sums.isElastic ? present / (time + present) : 1;
   return {
-    load: loses ? offered(sums) : Math.min(1, busiest / (time * servers)),
+    load: loses ? offered(sums) : Math.min(loadMax, busiest / (time * servers)),
     service,
     servers: servers / nodes,
     variability: 1,

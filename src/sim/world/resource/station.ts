@@ -397,6 +397,7 @@ export class Station implements NodeResource, JobOwner {
 
   /** Removes a job. `why` is the reason if the job leaves before its service is complete. */
   private depart(job: Job, why: string | undefined): void {
+    if (this.isQueue && job.arrivedAt === this.kernel.now) job.delayed = false;
     const visits = this.visitsOf(job.class);
     if (visits !== undefined && why === undefined) {
       visits.served(job);
@@ -446,7 +447,11 @@ export function recordedStation(recorder: StationPort['recorder'], node: Node, n
   const { name: group, members } = node.group;
   if (spec.hasMetrics === false)
     return { series: undefined, gauge: recorder.gauge({ group, name, kind: 'unlisted' }, node.name) };
-  const station = { nodes: members.length, isHeld: spec.isHeld };
+  const station = {
+    nodes: members.length,
+    isHeld: spec.isHeld,
+    ...(spec.isElastic && { isElastic: spec.isElastic }),
+  };
   const series: ResourceSpec = { group, name, kind: 'units', queueLimit: spec.queueLimit, station };
   return { series, gauge: recorder.gauge(series, node.name, spec.servers) };
 }
