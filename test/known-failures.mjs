@@ -38,11 +38,6 @@ export const KNOWN_FAILURES = [
     today: 'inconclusive',
   },
 
-  {
-    id: 'corpus/bandwidth/leaderless-reads.yaml',
-    right: 'PASS, with links that are 24 % busy instead of 45 %',
-    today: 'FAIL',
-  },
   // Only the messages of a broker can be checked for duplicates.
   { id: 'corpus/services/double-charge.yaml', right: 'FAIL', today: /a broker or a group of its consumers/ },
   { id: 'corpus/verdicts/rising-percentile.yaml', right: 'PASS', today: 'INCONCLUSIVE' },

@@ -11,7 +11,7 @@
  * All other settings guarantee only that replicas converge once they can communicate (`converges`), given anti-entropy.
  */
 
-import { defaultRules } from '../../src/model/index.js';
+import { carriesResponse, defaultRules } from '../../src/model/index.js';
 import { takeConnection, withCapacityParams } from '../kit/capacity.js';
 import { itemsIn, withEngine } from '../kit/engine/store.js';
 import { startSync } from '../kit/group-commit.js';
@@ -19,31 +19,41 @@ import { replayResources } from '../kit/replay.js';
 import { withinGroup } from '../kit/rule.js';
 import { armExchange, onExchange, onLeaves, onTree } from './leaderless/anti-entropy.js';
 import { contents, entries } from './leaderless/contents.js';
-import { beginRead, onFound, onRequest, onStored, onTimeout } from './leaderless/coordinator.js';
+import { beginRead, onDigest, onFound, onRequest, onStored, onTimeout } from './leaderless/coordinator.js';
 import { leaderlessDemand } from './leaderless/demand.js';
+import { AVOIDED } from './leaderless/health.js';
 import { armHandoff, onHanded, onHandoff } from './leaderless/hints.js';
 import { monitor } from './leaderless/monitor.js';
 import { params } from './leaderless/params.js';
 import { quorums } from './leaderless/quorums.js';
 import { onKeep, onLook, onReplayed, onServed, onSynced, onWork } from './leaderless/replica.js';
-import { onTimeoutExpired } from './leaderless/silence.js';
+import { onSpeculate, onTimeoutExpired } from './leaderless/silence.js';
 import { armPurge, onPurge, start } from './leaderless/store.js';
 import { assumes, sometimes } from './leaderless/testing.js';
-import { type Leaderless, type LeaderlessMessage, measures, RULES, type State } from './leaderless/types.js';
+import {
+  type Arrived,
+  type Leaderless,
+  type LeaderlessMessage,
+  measures,
+  RULES,
+  type State,
+} from './leaderless/types.js';
 import { quorumSystem } from './quorums-trait.js';
 
 const withoutEngine = withCapacityParams<Leaderless>({
   name: 'replication/leaderless',
   kind: 'store',
   about: 'A key-value store without a leader: quorums, read repair, hinted handoff and anti-entropy.',
-  source: 'DeCandia et al. 2007 (Dynamo); Bailis et al. 2012 (PBS) for the delays and measures',
+  source:
+    'DeCandia et al. 2007 (Dynamo); Bailis et al. 2012 (PBS) for the delays and measures; the documentation of Apache Cassandra for `sendTo: quorum`, which was not compared with a real cluster',
   leavesOut:
     'There are no membership changes and no virtual nodes. Clients pass no version context: a write ' +
     'supersedes the versions that its coordinator reads or stores (see `context`), so concurrent writes ' +
     'through one coordinator do not become siblings. Requests are not deduplicated, so a retried request ' +
     'is executed again. The coordinator holds the connection, but only replicas spend processor time, and ' +
     'anti-entropy uses none. Hints are not throttled: all unacknowledged hints are sent again after each ' +
-    '`handoffEvery`, so an overloaded replica receives many duplicates.',
+    '`handoffEvery`, so an overloaded replica receives many duplicates. There is no gossip: each coordinator detects ' +
+    'dead replicas from its own reads, still sends them writes, and does not rank live replicas by latency or distance.',
   operations: {
     read: 'returns the value or values of a key, in the form set by `readResult`',
     write: 'sets the value of a key',
@@ -55,7 +65,12 @@ const withoutEngine = withCapacityParams<Leaderless>({
   measures,
   rules: RULES,
   resources: replayResources,
-  appliesWhen: { context: { conflicts: ['version-vector'] }, handoffEvery: { hintedHandoff: [true] } },
+  appliesWhen: {
+    context: { conflicts: ['version-vector'] },
+    handoffEvery: { hintedHandoff: [true] },
+    speculativeRetry: { sendTo: ['quorum'] },
+    nodeTimeout: { sendTo: ['quorum'] },
+  },
   checkParams: (
     { replicas, r, w, replicaTimeout, timeout, sloppy, hintedHandoff },
     _groupsOf,
@@ -96,6 +111,7 @@ const withoutEngine = withCapacityParams<Leaderless>({
     get: onWork,
     look: (state, { get }, ctx) => onLook(state, get, ctx),
     found: onFound,
+    digest: onDigest,
     put: onWork,
     keep: (state, { put }, ctx) => onKeep(state, put, ctx),
     synced: (state, { writes }, ctx) => onSynced(state, writes, ctx),
@@ -106,6 +122,7 @@ const withoutEngine = withCapacityParams<Leaderless>({
     tree: onTree,
     leaves: onLeaves,
     'replica-timeout': (state, { id, phase }, ctx) => onTimeoutExpired(state, id, phase, ctx),
+    speculate: (state, { id }, ctx) => onSpeculate(state, id, ctx),
     timeout: (state, { id }, ctx) => onTimeout(state, id, ctx),
     handoff: (state, _message, ctx) => onHandoff(state, ctx),
     exchange: (state, _message, ctx) => onExchange(state, ctx),
@@ -122,7 +139,8 @@ const withoutEngine = withCapacityParams<Leaderless>({
   quorum: ({ r, w }) => Math.max(r, w),
   assumes,
   traits: [
-    defaultRules({ events: () => ({ timeout: 'a quorum does not respond in time' }) }),
+    defaultRules({ events: () => ({ timeout: 'a quorum does not respond in time', nodeTimeout: AVOIDED }) }),
+    carriesResponse((message) => (message.kind === 'found' ? (message as Arrived<'found'>).read : undefined)),
     quorumSystem(quorums),
   ],
   sometimes,

@@ -33,6 +33,7 @@ export type DemandNode =
   | ({ readonly kind: 'answer' } & Answer)
   | { readonly kind: 'end'; readonly fails?: true }
   | { readonly kind: 'replicate'; readonly bytes: number; readonly responseBytes: number }
+  | { readonly kind: 'fetch' }
   | ({ readonly kind: 'store'; readonly bytes: number } & Stored)
   | ({ readonly kind: 'cache' } & Cached)
   | { readonly kind: 'needs'; readonly nodes: number; readonly of: number | undefined }
@@ -180,6 +181,8 @@ export const demand = {
    * `scalable`, the cost of its transfer counts as unknown until `perSecond` describes its heartbeats in this way.
    */
   replicate: (bytes: number, responseBytes = 0): Demand => ({ kind: 'replicate', bytes, responseBytes }),
+  /** Receives the data of the response from another node of the group; see the trait `carriesResponse`. It takes no time. */
+  fetch: { kind: 'fetch' } as Demand,
   /** Adds bytes to the stored data. Inside `on('every', …)`, each node stores them. */
   store: (bytes: number, more: Stored = {}): Demand => ({ kind: 'store', bytes, ...more }),
   /** Reports a look-up in a cache. It has no effect on the load. */

@@ -5,6 +5,7 @@
  */
 
 import { withField } from '../kernel/collect.js';
+import type { Message } from './message.js';
 
 /** A stream of events that models report with `ctx.emit`. Expectations and charts read it with `eventsOf`. */
 export interface Channel<Event> {
@@ -203,3 +204,9 @@ export const defineInheritedMeta = <Value>(name: string): MetaSlot<Value> => ({
  * equal replies. Refusals and resets do not count, so a call without enough replies times out.
  */
 export const needsEqualReplies = defineTrait<(nodes: number) => number>('needs equal replies');
+
+/**
+ * Declares the messages between a model's nodes that carry the data for the response to a request. The function returns
+ * the id of that request, and the message then has the size of the response.
+ */
+export const carriesResponse = defineTrait<(message: Message) => number | undefined>('carries a response');

@@ -43,6 +43,7 @@ export { type Called, type Demand, demand, type KeyOverlap, type Load, type Mean
 export { stageMeasures } from './end-to-end.js';
 export type { Channel, FaultEffect, Meta, MetaSlot, Trait, TraitValue } from './extensions.js';
 export {
+  carriesResponse,
   costsPerItem,
   defineChannel,
   defineFaultEffect,

@@ -7,11 +7,14 @@
  */
 import type { NodeId, Request } from '../../../src/model/index.js';
 import { successor } from '../../clocks/version-vector.js';
-import { enter, putNodes, respond, sendToNodes } from './operation.js';
+import { resolveDigests } from './digests.js';
+import { liveFirst, noteAsked, noteLatency } from './health.js';
+import { ask, enter, hintsAtTimeout, putNodes, respond, sendToNodes } from './operation.js';
 import { repairBeforeResponding, repairStaleReplicas } from './repair.js';
 import { preference } from './ring.js';
+import { storeElsewhere } from './silence.js';
 import { lookUp, nextNumber } from './store.js';
-import type { Arrived, Ctx, Operation, Slot, State, Versions } from './types.js';
+import type { Arrived, Ctx, Found, Operation, Slot, State, Versions } from './types.js';
 import { mergeAll, rankOf, sameVersions, type Version } from './versions.js';
 
 export function onRequest(state: State, request: Request, ctx: Ctx): void {
@@ -22,7 +25,7 @@ export function onRequest(state: State, request: Request, ctx: Ctx): void {
   else {
     const operation = begin(state, JSON.stringify(key), { request, probedAfter: undefined }, ctx);
     const readsFirst = ctx.params.conflicts === 'version-vector' && ctx.params.context === 'quorum';
-    if (readsFirst) queryReplicas(operation, 'context', ctx);
+    if (readsFirst) queryReplicas(state, operation, 'context', ctx);
     else write(state, operation, lookUp(state, operation.slot), ctx);
   }
 }
@@ -41,7 +44,7 @@ type Requester = Pick<Operation, 'request' | 'probedAfter'>;
 export function beginRead(state: State, slot: Slot, caller: Requester, ctx: Ctx): void {
   const operation = begin(state, slot, caller, ctx);
   state.notes.push({ kind: 'began', id: operation.id, slot });
-  queryReplicas(operation, 'read', ctx);
+  queryReplicas(state, operation, 'read', ctx);
 }
 
 function begin(state: State, slot: Slot, caller: Requester, ctx: Ctx): Operation {
@@ -50,11 +53,13 @@ function begin(state: State, slot: Slot, caller: Requester, ctx: Ctx): Operation
     id: nextNumber(state, 0, ctx),
     ...caller,
     slot,
+    beganAt: ctx.monotonicClock(),
     owners: ownFirst(owners, ctx.self),
     others,
     phase: 'read',
     contacted: [],
     found: [],
+    digests: [],
     stored: [],
     versions: [],
     hasResponded: false,
@@ -70,17 +75,28 @@ const ownFirst = (owners: readonly NodeId[], self: NodeId): readonly NodeId[] =>
 
 /** The replicas to contact when `needed` responses are required. */
 function chosen({ owners }: Operation, needed: number, ctx: Ctx): readonly NodeId[] {
-  const { sendTo } = ctx.params;
-  if (sendTo === 'all') return owners;
-  if (sendTo === 'quorum') return owners.slice(0, needed);
+  if (ctx.params.sendTo !== 'random') return owners;
   const left = [...owners];
   return Array.from({ length: needed }, () => left.splice(Math.floor(ctx.random() * left.length), 1)[0]!);
 }
 
 /** Queries the replicas for their versions. */
-function queryReplicas(operation: Operation, phase: 'context' | 'read', ctx: Ctx): void {
+function queryReplicas(state: State, operation: Operation, phase: 'context' | 'read', ctx: Ctx): void {
   enter(operation, phase, ctx);
-  sendToNodes(operation, chosen(operation, ctx.params.r, ctx), ctx);
+  if (ctx.params.sendTo === 'quorum') queryQuorum(state, operation, ctx);
+  else sendToNodes(operation, chosen(operation, ctx.params.r, ctx), ctx);
+}
+
+/** Asks the first live replica for its data, and r - 1 others for a digest. */
+function queryQuorum(state: State, operation: Operation, ctx: Ctx): void {
+  operation.owners = liveFirst(state, operation, ctx);
+  operation.contacted = operation.owners.slice(0, ctx.params.r);
+  for (const [i, node] of operation.contacted.entries()) {
+    noteAsked(state, node, ctx);
+    ask(operation, node, i > 0, ctx);
+  }
+  if (state.speculateAfter !== undefined)
+    ctx.after(state.speculateAfter, { kind: 'speculate', id: operation.id });
 }
 
 /** Creates a version that supersedes the versions in `seen`, and sends it to the replicas. */
@@ -105,6 +121,24 @@ function write(state: State, operation: Operation, seen: Versions, ctx: Ctx): vo
 }
 
 export function onFound(state: State, { from, id, versions }: Arrived<'found'>, ctx: Ctx): void {
+  state.silent.delete(from);
+  addFound(state, id, { node: from, versions }, ctx);
+  addDigests(state, id, ctx);
+}
+
+export function onDigest(state: State, { from, id, digest }: Arrived<'digest'>, ctx: Ctx): void {
+  state.silent.delete(from);
+  state.operations.get(id)?.digests.push({ node: from, digest });
+  addDigests(state, id, ctx);
+}
+
+function addDigests(state: State, id: number, ctx: Ctx): void {
+  const operation = state.operations.get(id);
+  if (operation === undefined || operation.digests.length === 0) return;
+  for (const each of resolveDigests(operation, ctx)) addFound(state, id, each, ctx);
+}
+
+function addFound(state: State, id: number, { node: from, versions }: Found, ctx: Ctx): void {
   const operation = state.operations.get(id);
   if (operation === undefined || operation.found.some(({ node }) => node === from)) return;
   operation.found.push({ node: from, versions });
@@ -112,6 +146,7 @@ export function onFound(state: State, { from, id, versions }: Arrived<'found'>, 
   if (phase === 'settle' && found.length === operation.contacted.length)
     repairStaleReplicas(state, operation, ctx);
   if (found.length !== ctx.params.r) return;
+  if (ctx.params.speculativeRetry > 0) noteLatency(state, ctx.monotonicClock() - operation.beganAt, ctx);
   const seen = mergeAll(
     state.rule,
     found.map((each) => each.versions),
@@ -155,6 +190,7 @@ export function onTimeout(state: State, id: number, ctx: Ctx): void {
   if (operation === undefined) return;
   state.operations.delete(id);
   const { request, phase, hasResponded } = operation;
+  if (phase === 'write' && hintsAtTimeout(ctx)) storeElsewhere(state, operation, ctx);
   if (hasResponded) return;
   state.notes.push({ kind: 'gave up', id });
   ctx.sometimes('a quorum does not respond in time');

@@ -11,24 +11,34 @@ export function leaderlessDemand(p: Means, load: Load): Demand {
   const replicas = replicasOf(nodes, p.replicas);
   const r = Math.min(replicas, p.r);
   const w = Math.min(replicas, p.w);
+  const writesTo = p.sendTo === 'random' ? 'random' : 'all';
   const read = (operation: string) =>
-    phase(p, load, r, [executed(load, operation, true), demand.wait(p.readDelay + p.responseDelay)]);
-  const write = phase(p, load, w, [
+    phase(p, load, p.sendTo, r, [
+      executed(load, operation, true),
+      demand.wait(p.readDelay + p.responseDelay),
+    ]);
+  const write = phase(p, load, writesTo, w, [
     executed(load),
     replayed(load),
     written(load, replicas / nodes),
     demand.wait(p.writeDelay + load.syncTime + p.ackDelay),
   ]);
-  const copies = demand.times((p.sendTo === 'all' ? replicas : w) / nodes, copied);
+  const copies = demand.times((writesTo === 'all' ? replicas : w) / nodes, copied);
+  // The number of other nodes that return the data of a read.
+  const fetches =
+    p.sendTo === 'quorum' ? 1 - replicas / nodes : (p.sendTo === 'all' ? replicas : r) * (1 - 1 / nodes);
   const readsFirst = p.conflicts === 'version-vector' && p.context === 'quorum';
   const hasWrites = !isRead && replicas > 1;
   return connected(load, [
     demand.needs(isRead ? r : w, p.sloppy ? nodes : replicas),
-    isRead ? read(load.operation) : [readsFirst && read('read'), copies, write],
+    isRead
+      ? [demand.times(fetches, demand.fetch), read(load.operation)]
+      : [readsFirst && read('read'), copies, write],
     hasWrites && p.readRepair !== 'none' && load.rate('read') > 0 && demand.ignores('read repair', 'all'),
+    isRead && p.speculativeRetry > 0 && demand.ignores('speculative retries'),
     hasWrites && p.probeAfter.length > 0 && demand.ignores('probes', 'all'),
     hasWrites &&
-      p.sendTo !== 'all' &&
+      writesTo !== 'all' &&
       w < replicas &&
       demand.ignores('the later copies to the other replicas', { resources: 'all' }),
     replicas < nodes &&
@@ -38,10 +48,10 @@ export function leaderlessDemand(p: Means, load: Load): Demand {
 }
 
 /** Sends work to the replicas of the key, and waits for a quorum of them. */
-function phase(p: Means, load: Load, quorum: number, work: Demand): Demand {
+function phase(p: Means, load: Load, sendTo: Means['sendTo'], quorum: number, work: Demand): Demand {
   const replicas = replicasOf(load.nodes, p.replicas);
-  const asked = p.sendTo === 'all' ? replicas : quorum;
-  const busiest = (nodes: number) => busiestShare(load, nodes, p.sendTo === 'quorum' ? quorum : p.replicas);
+  const asked = sendTo === 'all' ? replicas : quorum;
+  const busiest = (nodes: number) => busiestShare(load, nodes, sendTo === 'quorum' ? quorum : p.replicas);
   const atReplica = demand.on('any', demand.partitioned(busiest, work));
   const isLimited = (load.params.maxConnections as number) < Infinity;
   return [
@@ -54,7 +64,7 @@ function phase(p: Means, load: Load, quorum: number, work: Demand): Demand {
         resources: isLimited ? ['connections'] : [],
         prices: ['execution'],
       }),
-    p.sendTo === 'quorum' &&
+    sendTo === 'quorum' &&
       quorum < replicas &&
       demand.ignores('that a coordinator prefers its own replica', { resources: 'all' }),
   ];

@@ -8,13 +8,23 @@ import { liveValues, winningValue } from './versions.js';
 export function enter(operation: Operation, phase: Phase, ctx: Ctx): void {
   operation.phase = phase;
   operation.contacted = [];
+  if (phase === 'write' && hintsAtTimeout(ctx)) return;
   ctx.after(ctx.params.replicaTimeout, { kind: 'replica-timeout', id: operation.id, phase });
 }
 
+/** As in Cassandra, a replica that is merely slow gets no hint, which would add to its load. */
+export const hintsAtTimeout = ({ params }: Ctx): boolean => params.sendTo === 'quorum' && !params.sloppy;
+
 export function sendToNodes(operation: Operation, nodes: readonly NodeId[], ctx: Ctx): void {
-  const { id, slot } = operation;
   operation.contacted.push(...nodes);
-  for (const node of nodes) ctx.send(node, { kind: 'get', id, slot, ...named(operation, 'read', ctx) });
+  for (const node of nodes) ask(operation, node, false, ctx);
+}
+
+/** Asks a node for its versions, or for their digest. */
+export function ask(operation: Operation, node: NodeId, wantsDigest: boolean, ctx: Ctx): void {
+  const { id, slot, request } = operation;
+  const wanted = wantsDigest ? { wantsDigest } : request?.f === 'read' && { read: request.id };
+  ctx.send(node, { kind: 'get', id, slot, ...named(operation, 'read', ctx), ...wanted });
 }
 
 /**

@@ -8,9 +8,10 @@ import {
   durations,
   flag,
   orNone,
+  ratio,
   withChanges,
 } from '../../../src/model/index.js';
-import { IF_STATED, noChanges, shared } from '../../kit/params.js';
+import { FASTER_DETECTION, IF_STATED, noChanges, shared } from '../../kit/params.js';
 import { applyTime } from '../../kit/replay.js';
 
 const definitions = {
@@ -26,7 +27,7 @@ const definitions = {
   sendTo: choice(
     ['all', 'quorum', 'random'],
     'all',
-    'Which replicas the coordinator sends a request to. `all`: all N, as in Dynamo. `quorum`: only R or W of them, starting with itself. `random`: R or W random ones. If a replica does not respond, the coordinator tries another',
+    'Which replicas the coordinator sends a request to. `all`: all N, as in Dynamo. `quorum`: writes to all and reads to R, as in Cassandra. The first of these, which is the coordinator if possible, returns the data, and the others return digests. `random`: R or W random ones. If a replica does not respond, the coordinator tries another',
   ),
   conflicts: shared.conflicts(
     ['version-vector', 'lww'],
@@ -68,7 +69,18 @@ const definitions = {
   ),
   replicaTimeout: duration(
     '50ms',
-    'Time without a response after which the coordinator treats a replica as unavailable',
+    'Time without a response after which the coordinator treats a replica as unavailable. With `sendTo: quorum` and without `sloppy`, a write leaves a hint only after `timeout`',
+  ),
+  speculativeRetry: orNone(
+    ratio(
+      'none',
+      'Percentile of its recent read latencies, such as 99%, after which the coordinator asks one more replica (rapid read protection). For a fixed time, use `replicaTimeout`',
+    ),
+    0,
+  ),
+  nodeTimeout: shared.nodeTimeout(
+    '20s',
+    'The time counts from the first read without a response. The coordinator then reads from other replicas until that node responds to a probe',
   ),
   timeout: shared.timeout(
     '500ms',
@@ -146,6 +158,8 @@ export const params = withChanges(definitions, {
     change.less('overload', { ifStated: true, givesUp: 'copies of the data' }),
   ],
   replicaTimeout: [change.less(['latency', 'faults'], { reach: '5ms' }), change.more('overload', IF_STATED)],
+  speculativeRetry: change.to('99%', ['latency', 'faults'], { from: ['none'] }),
+  nodeTimeout: FASTER_DETECTION,
   handoffEvery: change.less('faults', IF_STATED),
   writeDelay: change.work(),
   ackDelay: change.work(),

@@ -11,6 +11,7 @@ import { readsFromDisk } from '../../kit/engine/store.js';
 import { armHandoff, onHand } from './hints.js';
 import { keep, lookUp, showKept, takeSynced } from './store.js';
 import type { Arrived, Ctx, LeaderlessMessage, State, Work } from './types.js';
+import { digestOf } from './versions.js';
 
 /** Queues a message from a coordinator for a core, if it has a service time. */
 export function onWork(state: State, of: Work, ctx: Ctx): void {
@@ -38,8 +39,12 @@ function onGet(state: State, get: Arrived<'get'>, ctx: Ctx): void {
   else onLook(state, get, ctx);
 }
 
-export function onLook(state: State, { from, id, slot }: Arrived<'get'>, ctx: Ctx): void {
-  sendAfter(ctx.params.responseDelay(), from, { kind: 'found', id, versions: lookUp(state, slot) }, ctx);
+export function onLook(state: State, { from, id, slot, wantsDigest, read }: Arrived<'get'>, ctx: Ctx): void {
+  const versions = lookUp(state, slot);
+  const response: LeaderlessMessage = wantsDigest
+    ? { kind: 'digest', id, digest: digestOf(versions) }
+    : { kind: 'found', id, versions, ...(read !== undefined && { read }) };
+  sendAfter(ctx.params.responseDelay(), from, response, ctx);
 }
 
 function onPut(state: State, put: Arrived<'put'>, ctx: Ctx): void {

@@ -20,15 +20,27 @@ export function onTimeoutExpired(state: State, id: number, phase: Phase, ctx: Ct
   else if (phase === 'write' || phase === 'repair') storeElsewhere(state, operation, ctx);
 }
 
+/** A speculative retry asks one more replica for the data. */
+export function onSpeculate(state: State, id: number, ctx: Ctx): void {
+  const operation = state.operations.get(id);
+  if (operation?.phase !== 'read' && operation?.phase !== 'context') return;
+  const spare = operation.owners.find((node) => !operation.contacted.includes(node));
+  if (spare === undefined) return;
+  ctx.count('speculative-retries');
+  sendToNodes(operation, [spare], ctx);
+}
+
 function sendToOthers(operation: Operation, ctx: Ctx): void {
-  const { contacted, owners, found } = operation;
-  const silent = contacted.filter((node) => !found.some((each) => each.node === node)).length;
+  const { contacted, owners, found, digests } = operation;
+  const silent = contacted.filter(
+    (node) => ![...found, ...digests].some((each) => each.node === node),
+  ).length;
   const uncontacted = owners.filter((node) => !contacted.includes(node)).slice(0, silent);
   if (uncontacted.length > 0) sendToNodes(operation, uncontacted, ctx);
   if (ctx.params.sloppy) sendToNodes(operation, fallbackNodes(operation, silent - uncontacted.length), ctx);
 }
 
-function storeElsewhere(state: State, operation: Operation, ctx: Ctx): void {
+export function storeElsewhere(state: State, operation: Operation, ctx: Ctx): void {
   const { owners, stored, contacted, slot, versions, hasResponded, id } = operation;
   const uncontacted = owners.filter((node) => !contacted.includes(node) && !stored.includes(node));
   const silent = owners.filter((node) => contacted.includes(node) && !stored.includes(node));

@@ -41,6 +41,9 @@ export function start(durable: unknown, ctx: Ctx): State {
     filings: [],
     ...noWrites(),
     operations: new Map(),
+    silent: new Map(),
+    latencies: [],
+    speculateAfter: undefined,
     probes: 0,
     notes: [],
   };

@@ -19,12 +19,21 @@ export const assumes = ({ conflicts, tombstoneTtl }: Settings): Assumptions => (
 });
 
 /** The conditions that are possible with these parameters. */
-export const sometimes = ({ conflicts, readRepair, hintedHandoff, sloppy, antiEntropy }: Settings) =>
+export const sometimes = ({
+  conflicts,
+  readRepair,
+  hintedHandoff,
+  sloppy,
+  antiEntropy,
+  sendTo,
+  r,
+}: Settings) =>
   [
     'a read finds divergent replicas',
     'a quorum does not respond in time',
     conflicts === 'version-vector' && 'a read finds versions in conflict',
     readRepair !== 'none' && 'a read repairs a replica',
+    sendTo === 'quorum' && r > 1 && 'a digest differs from the data',
     hintedHandoff && 'a hint is handed over',
     sloppy && 'a fallback node replaces a replica',
     antiEntropy !== Infinity && 'anti-entropy finds a difference',

@@ -48,8 +48,12 @@ export type LeaderlessMessage =
       readonly slot: Slot;
       readonly name?: string;
       readonly items?: number;
+      readonly wantsDigest?: true;
+      /** The id of the client's read for which the data is fetched. */
+      readonly read?: number;
     }
-  | { readonly kind: 'found'; readonly id: number; readonly versions: Versions }
+  | { readonly kind: 'found'; readonly id: number; readonly versions: Versions; readonly read?: number }
+  | { readonly kind: 'digest'; readonly id: number; readonly digest: string }
   /** The coordinator sends versions to a node, which stores them as its own copy or as a hint for `owner`. */
   | {
       readonly kind: 'put';
@@ -91,6 +95,7 @@ export type LeaderlessMessage =
   | { readonly kind: 'replayed'; readonly of: Exclude<Work, { kind: 'get' }> }
   /** Timers. */
   | { readonly kind: 'replica-timeout'; readonly id: number; readonly phase: Phase }
+  | { readonly kind: 'speculate'; readonly id: number }
   | { readonly kind: 'timeout'; readonly id: number }
   | { readonly kind: 'handoff' }
   | { readonly kind: 'exchange' }
@@ -111,6 +116,11 @@ export type Arrived<Kind extends LeaderlessMessage['kind']> = Received<
  */
 export type Phase = 'context' | 'write' | 'read' | 'repair' | 'settle';
 
+export interface Found {
+  readonly node: NodeId;
+  readonly versions: Versions;
+}
+
 /** One operation at its coordinator. */
 export interface Operation {
   readonly id: number;
@@ -119,14 +129,17 @@ export interface Operation {
   /** For a probe: the time since the write was acknowledged. */
   readonly probedAfter: Duration | undefined;
   readonly slot: Slot;
-  /** The N replicas of the key, and the possible fallback nodes. */
-  readonly owners: readonly NodeId[];
+  readonly beganAt: Duration;
+  /** The N replicas of the key in the order of preference, and the possible fallback nodes. */
+  owners: readonly NodeId[];
   readonly others: readonly NodeId[];
   phase: Phase;
   /** Nodes contacted in this phase. */
   contacted: NodeId[];
   /** Versions returned by each node, once per node. */
-  found: { readonly node: NodeId; readonly versions: Versions }[];
+  found: Found[];
+  /** The digests that arrived before any data. */
+  readonly digests: { readonly node: NodeId; readonly digest: string }[];
   /** Nodes that have stored `versions`. */
   stored: NodeId[];
   /** The versions to store, or the result of the read. */
@@ -196,6 +209,11 @@ export interface State extends GroupCommit {
   /** Writes that are not durable yet, oldest first. */
   filings: Filing[];
   readonly operations: Map<number, Operation>;
+  /** The replicas that have not responded since they were asked. */
+  readonly silent: Map<NodeId, { readonly since: Duration; probedAt: Duration }>;
+  /** The latencies of recent reads, and their percentile `speculativeRetry`. */
+  latencies: Duration[];
+  speculateAfter: Duration | undefined;
   /** Number of probes scheduled so far. */
   probes: number;
   notes: Note[];

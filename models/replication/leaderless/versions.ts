@@ -56,6 +56,9 @@ export function merge(rule: Rule, a: readonly Version[], b: readonly Version[]):
 export const mergeAll = (rule: Rule, lists: readonly (readonly Version[])[]): readonly Version[] =>
   lists.reduce((merged, each) => merge(rule, merged, each), []);
 
+/** Identifies a result of `merge` without its values. */
+export const digestOf = (versions: readonly Version[]): string => versions.map(idOf).join();
+
 /** Whether two results of `merge` are equal. */
 export const sameVersions = (a: readonly Version[], b: readonly Version[]): boolean =>
   a.length === b.length && a.every(({ node, time }, i) => node === b[i]!.node && time === b[i]!.time);

@@ -19,7 +19,8 @@ export const products: readonly Product[] = [
     names: ['cassandra', 'scylladb'],
     model: 'replication/leaderless',
     about: 'A leaderless store with QUORUM reads and writes, and last-write-wins conflict resolution.',
-    approximation: 'The model has no compaction, lightweight transactions or membership changes.',
+    approximation:
+      'These settings come from the documentation of Cassandra, and were not compared with a real cluster. The model has no gossip, snitch, lightweight transactions or membership changes. See docs/how-to/choose-replication.md.',
     snippet: `db:
   model: replication/leaderless
   count: 5
@@ -28,7 +29,13 @@ export const products: readonly Product[] = [
     r: 2
     w: 2
     conflicts: lww
-    readRepair: blocking`,
+    readRepair: blocking
+    sendTo: quorum
+    speculativeRetry: 99%
+    replicaTimeout: 2s
+    timeout: 5s
+    handoffEvery: 10s
+    antiEntropy: none`,
   },
   {
     names: ['riak', 'dynamo'],

@@ -55,8 +55,17 @@ function problemsOf(file: string, more: Record<string, string>, models: Models =
 }
 
 const CANCELLING = { 'clients.app.hedge': 'after(5ms)', 'clients.app.cancel': 'on-answer' };
+const COSTLY = Object.fromEntries(
+  ['servicePerSync', 'servicePerReplica', 'replicaService'].map((name) => [
+    `${P}.${name}`,
+    'exponential(0.5ms)',
+  ]),
+);
 
 test.each([
+  ['consensus/raft-hunt-reads', COSTLY],
+  ['replication/leader-hunt', COSTLY],
+  ['replication/leaderless-digests-hunt', {}],
   ['consensus/raft-hunt', {}],
   ['consensus/raft-hunt-reads', {}],
   ['consensus/raft-hunt-members', {}],

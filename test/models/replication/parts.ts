@@ -1,5 +1,5 @@
 /** The building blocks that this family contributes to randomly generated systems; see `test/generator/`. */
-import { type Parts, storePart } from '../../generator/part.js';
+import { type Parts, sized, storePart, time } from '../../generator/part.js';
 
 /** Bytes that the leader sends for a write, and for the ten heartbeats of a second. */
 const WRITE_BYTES = 128;
@@ -31,7 +31,37 @@ export const parts: Parts = [
       resource: { group: name, resource: `link to ${name}` },
     }),
   },
-  storePart('replication/leader-follower'),
+  {
+    name: 'cores of replication/leader-follower',
+    place: 'end',
+    build(site) {
+      const { each, work } = sized(site);
+      // The cost of batches vanishes as they grow, so it leaves the capacity unchanged.
+      const batch = time(work / 100);
+      const params = {
+        replication: 'async',
+        cores: each,
+        service: time(work),
+        servicePerSync: batch,
+        servicePerReplica: batch,
+        replicaService: time(work / 2),
+      };
+      return {
+        nodes: {
+          [site.name]: { model: 'replication/leader-follower', count: 2, params, disk: { sync: '0ms' } },
+        },
+        latency: 1.02 * work,
+        resource: { group: site.name, resource: 'cores' },
+      };
+    },
+  },
   storePart('replication/multi-leader'),
-  storePart('replication/leaderless', { replicas: 1, r: 1, w: 1, context: 'coordinator' }),
+  storePart('replication/leaderless', {
+    replicas: 1,
+    r: 1,
+    w: 1,
+    context: 'coordinator',
+    sendTo: 'quorum',
+    speculativeRetry: '99%',
+  }),
 ];

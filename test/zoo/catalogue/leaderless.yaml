@@ -17,8 +17,8 @@ mutants:
   - name: a write does not read the current version first
     source: DeCandia et al., SOSP 2007, §4.3
     file: models/replication/leaderless/coordinator.ts
-    find: if (readsFirst) queryReplicas(operation, 'context', ctx);
-    replace: if (readsFirst && ctx.params.r === 0) queryReplicas(operation, 'context', ctx);
+    find: if (readsFirst) queryReplicas(state, operation, 'context', ctx);
+    replace: if (readsFirst && ctx.params.r === 0) queryReplicas(state, operation, 'context', ctx);
     scenario: test/scenarios/replication/leaderless-hunt.yaml
     foundBy: [linearizable(app)]
   - name: a replica acknowledges a write that is not durable
@@ -71,3 +71,10 @@ mutants:
     replace: 'operation.stored.push(from, from);'
     scenario: test/scenarios/replication/leaderless-hunt.yaml
     foundBy: [acknowledged-is-stored, linearizable(app)]
+  - name: a digest counts without being compared with the data
+    source: Apache Cassandra documentation, "Read repair"
+    file: models/replication/leaderless/digests.ts
+    find: digestOf(versions) === digest
+    replace: typeof digestOf(versions) === typeof digest
+    scenario: test/scenarios/replication/leaderless-digests-hunt.yaml
+    foundBy: [linearizable(app)]

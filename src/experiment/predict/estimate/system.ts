@@ -406,6 +406,13 @@ export class System implements Surroundings {
     else this.send(responseBytes, { ...at, spread: peers }, group, group, at.spread);
   }
 
+  fetch(at: DemandPosition): void {
+    const { group } = at.visit;
+    const payload = this.payloads?.ofResponse(at.visit).found ?? 0;
+    const holder = { ...at, spread: spreadOf('any', 0), busiest: undefined };
+    if (payload > 0) this.send(0, holder, group, group, at.spread, { payload, skew: at.busiest });
+  }
+
   /** The size of the data that a request leaves at each replica. */
   private replicated({ operation, items, payload: { bytes } }: Visit): number {
     return bytes > 0 && carriesData('requestSize', operation, this.kinds) ? items * bytes : 0;

@@ -54,6 +54,7 @@ export interface Surroundings {
   call(node: Extract<DemandNode, { kind: 'call' }>, at: DemandPosition): Outcome;
   push(node: Extract<DemandNode, { kind: 'push' }>, at: DemandPosition): void;
   replicate(node: Extract<DemandNode, { kind: 'replicate' }>, at: DemandPosition): void;
+  fetch(at: DemandPosition): void;
   ignore(what: string, group: string, affects?: Affected): void;
   /** The time for which a request waits for a resource before it uses it. */
   waitFor(resource: Pick<Usage, 'group' | 'resource'>): number;
@@ -72,7 +73,7 @@ export interface Batches {
 export function walk(node: Demand, at: DemandPosition): Outcome {
   if (node === false) return NOTHING;
   if (!('kind' in node)) return inOrder(flat(node), at);
-  const { visit, system, times, spread, items } = at;
+  const { visit, system, times, items } = at;
   const { group, tally } = visit;
   switch (node.kind) {
     case 'use':
@@ -119,20 +120,11 @@ export function walk(node: Demand, at: DemandPosition): Outcome {
     case 'replicate':
       system.replicate(node, at);
       return NOTHING;
-    case 'store':
-      tally.sums.push({
-        group: group.name,
-        what: 'stored',
-        amount:
-          Math.max(
-            node.bytes + (node.perItem ?? 0) * items,
-            (node.copies ?? 1) * at.visit.payload.bytes * items,
-          ) *
-          times *
-          totalOf(spread, group.nodes),
-      });
-      tally.retention = node.retention;
+    case 'fetch':
+      system.fetch(at);
       return NOTHING;
+    case 'store':
+      return walkStore(node, at);
     case 'cache':
       tally.caches.push({ ...node, times });
       return NOTHING;
@@ -148,6 +140,24 @@ export function walk(node: Demand, at: DemandPosition): Outcome {
 }
 
 type NodeOf<Kind> = Extract<DemandNode, { kind: Kind }>;
+
+function walkStore(node: NodeOf<'store'>, at: DemandPosition): Outcome {
+  const { times, spread, items } = at;
+  const { group, tally } = at.visit;
+  tally.sums.push({
+    group: group.name,
+    what: 'stored',
+    amount:
+      Math.max(
+        node.bytes + (node.perItem ?? 0) * items,
+        (node.copies ?? 1) * at.visit.payload.bytes * items,
+      ) *
+      times *
+      totalOf(spread, group.nodes),
+  });
+  tally.retention = node.retention;
+  return NOTHING;
+}
 
 function walkUse(node: NodeOf<'use'>, at: DemandPosition): Outcome {
   const { visit, system, items } = at;

@@ -7,7 +7,7 @@
  */
 import { put, sumOf } from '../../../kernel/collect.js';
 import { drawFrom, hashOf, mix } from '../../../kernel/hash.js';
-import { enqueues, followsSchedule } from '../../../model/extensions.js';
+import { carriesResponse, enqueues, followsSchedule } from '../../../model/extensions.js';
 import type { Message, NodeId, Reply, Request, RequestSpec } from '../../../model/message.js';
 import type { WorldCore } from '../core.js';
 import { compileDraw } from '../draw.js';
@@ -57,6 +57,8 @@ export class Payloads {
   private readonly published = new Map<number, number>();
   /** The writes of each store or cache. A value from before the run has their mean size. */
   private readonly written = new Map<string, { count: number; bytes: number }>();
+  /** The stated sizes of responses that a model `carriesResponse`. They outlast the exchange, because a replica can be late. */
+  private readonly carriedResponses = new Map<number, number>();
   private readonly marksValues: boolean;
   private readonly salt: number;
 
@@ -88,7 +90,7 @@ export class Payloads {
       return (message as Request).from === from
         ? this.withValue(to, message as Request, this.requested(from, to, message as Request))
         : message;
-    const bytes = from === to ? 0 : this.streamed(from, to, message);
+    const bytes = from === to ? 0 : (this.fetchedBy(from, message) ?? this.streamed(from, to, message));
     return bytes === payloadOf(message) ? message : withPayload(message, bytes);
   }
 
@@ -110,6 +112,20 @@ export class Payloads {
     const fresh = values.filter((value) => !carried.has(value));
     for (const value of fresh) remember(carried, value, true);
     return this.bytesIn(fresh, this.groupOf(from));
+  }
+
+  /** The payload of a model's own message, if it carries the data for a response. */
+  private fetchedBy(from: NodeId, message: Message): number | undefined {
+    const { name, model } = this.world.nodes[from]!.group;
+    const request = carriesResponse.of(model)?.(message);
+    if (request === undefined) return undefined;
+    return this.carriedResponses.get(request) ?? (this.bytesIn(message, name) || this.usualSize(name));
+  }
+
+  /** The size of a value from before the run. */
+  private usualSize(group: string): number {
+    const written = this.written.get(group);
+    return written ? Math.round(written.bytes / written.count) : (this.sizes.get(group)?.valueSize ?? 0);
   }
 
   /** The size of the frame that a node pushes to the sessions of a client group while it handles a request. */
@@ -139,6 +155,8 @@ export class Payloads {
     const wanted = own !== undefined ? undefined : isFetch ? parent.wanted : ofClient;
     const responseBytes = own === undefined ? wanted : own * (request.items ?? 1);
     remember(this.exchanges, id, { request, parent, bytes, responseBytes, wanted, fetched: 0 });
+    if (responseBytes !== undefined && carriesResponse.of(nodes[to]!.group.model))
+      remember(this.carriedResponses, id, responseBytes);
     // No connection opens to a node that is down.
     return nodes[to]!.mode === 'down' ? 0 : bytes;
   }
@@ -201,15 +219,13 @@ export class Payloads {
     const exchange = this.exchanges.get(id);
     this.exchanges.delete(id);
     const group = this.groupOf(from);
-    const { mayMiss, valueSize = 0 } = this.sizes.get(group) ?? {};
+    const { mayMiss } = this.sizes.get(group) ?? {};
     const hasData = code === 'known-null' || (status === 'ok' && !(mayMiss && value === null));
     if (exchange === undefined || !hasData || !this.isAwaited(to, id)) return 0;
     const { request, responseBytes, fetched, parent } = exchange;
     const { kinds } = this.world;
-    const written = this.written.get(group);
-    const usual = written ? Math.round(written.bytes / written.count) : valueSize;
     const found = () =>
-      Math.max(this.bytesIn(value, group), fetched) || (kinds.isRead(request.f) ? usual : 0);
+      Math.max(this.bytesIn(value, group), fetched) || (kinds.isRead(request.f) ? this.usualSize(group) : 0);
     const isAcknowledgement =
       !carriesData('responseSize', request.f, kinds) ||
       (value !== null && value === request.value && !kinds.isRead(request.f));
