@@ -25,6 +25,7 @@ import {
   share,
 } from '../../src/model/index.js';
 import { createLimiter, type Decision, type Key, type Limiter } from '../kit/limiters.js';
+import { passQueue } from '../kit/own-queue.js';
 import { callOneOf } from '../kit/routing-demand.js';
 import { checkParams, DEFAULTS_LIKE, holds, params } from './gateway/params.js';
 import { isWindow, type Rule, shareOf, timeFor } from './gateway/rule.js';
@@ -184,6 +185,7 @@ export function refusalOf(decision: Decision, ctx: Ctx): Relayed {
 function applyDecision(state: State, request: Request, decision: Decision, ctx: Ctx): Process | undefined {
   meterDecision(state, request, decision, ctx);
   if (decision.delay > 0) return hold(state, request, decision.delay, ctx);
+  if (decision.allowed && holds(ctx.params)) passQueue('queue', ctx);
   if (decision.allowed) forward(state, request, ctx);
   else ctx.respond(request, refusalOf(decision, ctx));
   return undefined;

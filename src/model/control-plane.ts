@@ -185,6 +185,8 @@ export interface ControlPlane {
   placeOf(node: NodeId): Place | undefined;
   /** The one-way latency that the distance between two nodes adds. */
   distance(from: NodeId, to: NodeId): Duration;
+  /** Whether the model of the node is a `nameService`. */
+  isName(node: NodeId): boolean;
   /** Asks a group whose model is a `nameService`. Returns `undefined` if none of its nodes answers. */
   lookUp(group: string, query: NameQuery): Address | undefined;
   versionOf(node: NodeId): string;

@@ -58,6 +58,7 @@ function wait(state: State, read: Read, flight: Flight, before: Waiter | undefin
   const now = ctx.monotonicClock();
   const id = before?.id ?? state.nextId++;
   const ticket = before?.ticket ?? ctx.serve('queue', Infinity, { kind: 'poll', id, request: read.request })!;
+  read.hasQueued = true;
   if (before?.flight !== flight) {
     const waiter = { id, read, flight, ticket };
     before?.flight.waiters.delete(before);

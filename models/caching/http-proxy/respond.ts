@@ -1,6 +1,7 @@
 /** Responds to a read and records its measures. */
 
 import { SECOND } from '../../../src/model/index.js';
+import { passQueue } from '../../kit/own-queue.js';
 import { cacheHits } from '../api.js';
 import { ignores } from './freshness.js';
 import { type Response, relayedOf } from './response.js';
@@ -15,6 +16,7 @@ export function miss(read: Read, ctx: Ctx): void {
 export function respondTo(read: Read, response: Response, isStale: boolean, ctx: Ctx): void {
   const { request, waited, fetched, arrivedAt } = read;
   if (!waited) ctx.measure('hit', true);
+  if (!read.hasQueued) passQueue('queue', ctx);
   ctx.measure('fetch', fetched);
   if (waited) ctx.measure('wait', ctx.monotonicClock() - arrivedAt);
   ctx.measure('stale', isStale);

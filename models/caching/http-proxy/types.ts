@@ -30,6 +30,8 @@ export interface Read {
   readonly arrivedAt: Duration;
   /** Whether the read has waited for any fetch. */
   waited: boolean;
+  /** Whether it has waited for the fetch of another read. */
+  hasQueued?: true;
   /** The number of fetches by other reads that ended while this read was waiting. */
   rounds: number;
   mayWait: boolean;

@@ -79,6 +79,7 @@ export class Writes {
   private readonly ctx: Ctx;
   private readonly cores: Station;
   private readonly meter: Meter;
+  private readonly waited: (time: number) => void;
 
   /** @param responses the last response in each session */
   constructor(
@@ -88,6 +89,7 @@ export class Writes {
   ) {
     this.ctx = server.node.ctx;
     this.cores = server.station('cores');
+    this.waited = server.measure('waited');
     this.meter = this.ctx.meter({ name: 'row locks', capacity: 1 });
   }
 
@@ -103,6 +105,7 @@ export class Writes {
     if (waiters === undefined) {
       this.locks.set(write.key, []);
       this.meter.completed();
+      this.waited(0);
       this.execute(write);
     } else {
       waiters.push(write);
@@ -158,7 +161,7 @@ export class Writes {
     const next = isRace ? waiters.splice(Math.floor(ctx.random() * waiters.length), 1)[0]! : waiters.shift()!;
     meter.queued(--this.waiting);
     meter.completed();
-    ctx.measure('waited', now - next.since);
+    this.waited(now - next.since);
     ctx.waiting(next.id);
     next.since = now;
     next.jobClass = undefined;

@@ -26,7 +26,7 @@ import { arbiterOf } from './arbiter.js';
 import { watch } from './cancel.js';
 import { isStale, waitsForToken } from './fence.js';
 import { advance } from './migration/job.js';
-import { takeUnblocked, uses, waitsForMigration } from './migration/table.js';
+import { passFreeLocks, takeUnblocked, uses, waitsForMigration } from './migration/table.js';
 import type { Migration } from './migration/types.js';
 import { StreamingLog } from './streaming.js';
 import type { Ctx, State } from './types.js';
@@ -69,7 +69,10 @@ const redirect = ({ log }: State, request: Request, ctx: Ctx): void => ctx.redir
 function enter(state: State, request: Request, ctx: Ctx): void {
   const { reads, migration } = state;
   if (reads !== undefined) watch(request, ctx);
-  if (migration?.tool !== undefined && uses(migration.table, request)) migration.tool.queries++;
+  if (migration !== undefined && uses(migration.table, request)) {
+    if (migration.tool !== undefined) migration.tool.queries++;
+    passFreeLocks(state, migration.table, request, ctx);
+  }
   lockTable(state, request, ctx);
 }
 

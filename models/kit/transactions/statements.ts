@@ -44,6 +44,7 @@ export function execute(leader: Leader, branch: Branch, ctx: Ctx): void {
     refuse(leader, id, CONCURRENT_UPDATE, ctx);
     return;
   }
+  const held = branch.locks.length;
   if (
     lock === 'outcome'
       ? needsOutcome(leader, branch, key)
@@ -54,6 +55,8 @@ export function execute(leader: Leader, branch: Branch, ctx: Ctx): void {
     if (lock !== 'outcome' && step > 0) ctx.after(ctx.params.deadlockTimeout, { kind: 'waiting', id, step });
     return;
   }
+  // After a wait, the branch already holds the lock.
+  if (branch.locks.length > held) ctx.measure('waited', 0);
   const current = op[0] === 'w' ? null : read(leader, branch, key, lock === 'exclusive' || checksKey);
   if (current === undefined || (leader.level.reads === 'snapshot' && branch.snapshot < leader.snapshotMin)) {
     refuse(leader, id, TOO_OLD, ctx);

@@ -8,6 +8,8 @@ const WINDOW = 100;
 export const measures = { imbalance: count('requests to the busiest server, relative to the mean') };
 
 export function noteAttempt(state: State, server: Server, ctx: Ctx): void {
+  // The balancer does not know the nodes behind a name, so it cannot compare them.
+  if (server.isName) return;
   server.attempts++;
   if (++state.attempts < WINDOW * state.servers.size) return;
   let most = 0;

@@ -17,8 +17,8 @@ import { roundRobin } from './pick/round-robin.js';
 import { nginxHash, staticRoundRobin, tableHash } from './pick/table.js';
 import type { Ctx, Server } from './types.js';
 
-/** Points on the ring for each unit of weight. */
-const POINTS = { none: 160, [NGINX]: 160, [HAPROXY]: 16 };
+const RING = { points: 160, takesNearer: false };
+export const RINGS = { none: RING, [NGINX]: RING, [HAPROXY]: { points: 16, takesNearer: true } };
 
 export function createPicker(servers: readonly Server[], ctx: Ctx): RequestPicker<Server> {
   const { like, balance, choices, decay, loadBound } = ctx.params;
@@ -42,7 +42,7 @@ export function createPicker(servers: readonly Server[], ctx: Ctx): RequestPicke
       return peakEwma(servers, decay, () => ctx.monotonicClock());
     case 'random':
     case 'power-of-d':
-      if (like === HAPROXY) return haproxyRandom(servers, POINTS[like], choices, random);
+      if (like === HAPROXY) return haproxyRandom(servers, RINGS[like], choices, random);
       return powerOfChoices(
         servers,
         balance === 'random' ? 1 : choices,
@@ -53,7 +53,7 @@ export function createPicker(servers: readonly Server[], ctx: Ctx): RequestPicke
     case 'ip-hash':
       return like === NGINX ? nginxHash(servers, key) : tableHash(servers, key, like !== HAPROXY);
     case 'consistent-hash':
-      return consistentHash(servers, POINTS[like], loadBound, key);
+      return consistentHash(servers, RINGS[like], loadBound, key);
   }
 }
 

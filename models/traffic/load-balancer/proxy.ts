@@ -6,6 +6,7 @@ import {
   type Relayed,
   SECOND,
 } from '../../../src/model/index.js';
+import { passQueue } from '../../kit/own-queue.js';
 import { bind, bindingOf, disconnect } from './affinity.js';
 import { choose } from './choose.js';
 import { noteAttempt } from './imbalance.js';
@@ -57,6 +58,7 @@ function dispatch(state: State, job: Job, ctx: Ctx): boolean {
   }
   if (choice === 'any') return enqueue(state, job, undefined, ctx);
   if (isFull(choice)) return enqueue(state, job, choice, ctx);
+  if (state.slots !== undefined) passQueue('queue', ctx);
   takeSlot(state, job, choice, ctx);
   return false;
 }
@@ -67,7 +69,7 @@ function* attempt(state: State, job: Job, server: Server, ctx: Ctx): Process<Fai
   const began = ctx.monotonicClock();
   noteAttempt(state, server, ctx);
   if (per === 'connection') bind(state, job, server, ctx);
-  const result = yield* ctx.relay(job.request, server.id, state.policies.request);
+  const result = yield* ctx.relay(job.request, server.id, state.policies[server.isName ? 'name' : 'request']);
   const failure = attemptEnded(state, job, server, result, ctx.monotonicClock() - began);
   if (failure === undefined || failure === 'error') {
     if (per === 'cookie') bind(state, job, server, ctx);

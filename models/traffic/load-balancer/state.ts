@@ -13,6 +13,7 @@ import {
 import { changesSize } from '../../kit/changing.js';
 import { waitsForOne } from './choose.js';
 import { listedOf, resizeSlots, rotationOf } from './endpoints.js';
+import { HAPROXY, isHash, NGINX } from './params.js';
 import { groupOf } from './pick.js';
 import { createQueue } from './queue.js';
 import { shareOut } from './rotation.js';
@@ -25,6 +26,7 @@ export function createState(ctx: Ctx): State {
     ids.map((id) => createServer(id, level, weights.get(id) ?? 1, ctx)),
   );
   const known = new Map(byLevel.flat().map((server) => [server.id, server]));
+  const request = { ...policyOf(timeout, ctx), connection: connectionOf(ctx) };
   const state: State = {
     slots: openSlots([...known.keys()], ctx),
     known,
@@ -38,7 +40,8 @@ export function createState(ctx: Ctx): State {
     panic: false,
     checkError: undefined,
     policies: {
-      request: { ...policyOf(timeout, ctx), connection: connectionOf(ctx) },
+      request,
+      name: { ...request, balance: { kind: balanceWithinName(ctx) } },
       // The balancer only copies the frames of an open session.
       tunnel: policyOf(Infinity, ctx),
       check: policyOf(checkTimeout === Infinity ? checkInterval : checkTimeout, ctx),
@@ -83,6 +86,13 @@ const policyOf = (timeout: Duration, { params: { resolve } }: Ctx): Partial<Poli
         : { kind: 'every', interval: SECOND, negative: SECOND, hold: 30 * SECOND, cached: false },
   }),
 });
+
+/** A server of HAProxy has one address. nginx puts a name on its ring as a whole, and uses its addresses in turn. */
+function balanceWithinName({ params }: Ctx) {
+  const { like, balance, balancePer } = params;
+  if (like === HAPROXY || balancePer !== 'request') return 'pinned';
+  return !isHash(params) || (like === NGINX && balance === 'consistent-hash') ? 'round-robin' : 'pinned';
+}
 
 /** A handshake with a server takes a round trip. A policy under `calls` can give it further costs. */
 function connectionOf({ params: { connections, connectTimeout } }: Ctx): Connection {
@@ -154,11 +164,23 @@ function byGroup(ids: readonly NodeId[], ctx: Ctx): readonly (readonly NodeId[])
   return [...new Set(groups)].map((group) => ids.filter((_, i) => groups[i] === group));
 }
 
+/**
+ * HAProxy places a server by its id, which is its place in the configuration. The model lacks HAProxy's hash function, so
+ * each seed draws one, through an address that is the same for all balancers.
+ */
+function addressOf(id: NodeId, ctx: Ctx): string {
+  const { like, upstream, local, backup } = ctx.params;
+  return like === HAPROXY
+    ? `${ctx.address(0)} ${[...upstream, ...local, ...backup].indexOf(id)}`
+    : ctx.address(id);
+}
+
 const createServer = (id: NodeId, level: number, weight: number, ctx: Ctx): Server => ({
   id,
   level,
   index: 0,
   listed: ctx.controlPlane().isListed(id),
+  isName: ctx.controlPlane().isName(id),
   isChecked: false,
   weight: 0,
   load: 0,
@@ -170,7 +192,7 @@ const createServer = (id: NodeId, level: number, weight: number, ctx: Ctx): Serv
   accepted: 0,
   reported: 0,
   name: ctx.name(id),
-  address: ctx.address(id),
+  address: addressOf(id, ctx),
   configured: weight,
   nominal: weight,
   penalty: 0,

@@ -38,6 +38,8 @@ export interface Server extends RingCandidate {
   /** The sessions that the server has accepted, and how many of them have been reported or given up. */
   accepted: number;
   reported: number;
+  /** Whether it is a DNS name, which stands for any number of nodes. */
+  readonly isName: boolean;
   /** Attempts since `imbalance` was last measured. */
   attempts: number;
   readonly queue: Queue;
@@ -153,7 +155,7 @@ export interface State {
   panic: boolean;
   /** The error from the last health check that took a server out of rotation. */
   checkError: string | undefined;
-  readonly policies: Readonly<Record<'request' | 'tunnel' | 'check', Partial<Policy>>>;
+  readonly policies: Readonly<Record<'request' | 'name' | 'tunnel' | 'check', Partial<Policy>>>;
 }
 
 export interface LoadBalancer {

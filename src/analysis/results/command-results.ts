@@ -108,6 +108,15 @@ export const partitionResult = record('Output of foretell partition.', {
     ),
   }).exactOptional(),
   ...spread,
+  rings: record(
+    'The spread of `balance.maxOverMean` over rings whose nodes have other names. Present for a ring of up to 20,000 points and a million keys.',
+    {
+      count: count('Number of rings.'),
+      median: number('The median.'),
+      min: number('The value of the most even ring.'),
+      max: number('The value of the least even ring.'),
+    },
+  ).exactOptional(),
   hashes: z
     .array(z.string())
     .nullable()

@@ -28,7 +28,7 @@ export const metric = record('The metric that an expectation bounds, over all ru
     'Whether the metric is the worst case within a run. If so, the value is the one that nine runs of ten meet. For a safety property such as staleness, it is the worst value of all runs.',
   ),
   violating: record(
-    'For a worst case within each run, the runs whose own value violates the bound, if any.',
+    'For a worst case within each run, or the utilisation of a busiest node that differs between runs, the runs whose own value violates the bound, if any.',
     {
       runs: count('Their number.'),
       of: count('The number of all runs.'),

@@ -12,7 +12,7 @@ import {
   type ResponseListener,
 } from '../../model/control-plane.js';
 import type { Message, NodeId, Reply, Request } from '../../model/message.js';
-import type { Address, NameQuery, Place } from '../../model/places.js';
+import { type Address, type NameQuery, nameService, type Place } from '../../model/places.js';
 import { CORES } from '../pods/resources.js';
 import { handlerOf } from '../world/handlers.js';
 import { lookUp } from '../world/names.js';
@@ -168,6 +168,10 @@ export class Control implements ControlPlane, DeploymentPort {
 
   distance(from: NodeId, to: NodeId): Duration {
     return this.world.network.distance(from, to);
+  }
+
+  isName(node: NodeId): boolean {
+    return nameService.of(this.world.nodes[node]!.group.model) !== undefined;
   }
 
   lookUp(group: string, query: NameQuery): Address | undefined {

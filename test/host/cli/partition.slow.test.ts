@@ -152,6 +152,38 @@ test('bounded loads report their limits, and shuffle sharding reports exact over
   });
 });
 
+// Measured in January 2027 with ten servers, over 21 sets of addresses.
+describe('ketama places keys as twemproxy 0.5.0 does', () => {
+  const users = Array.from({ length: 1000 }, (_, i) => `user:${i + 1}`).join();
+
+  test.each([
+    ['md5', 1.12, 0.05, '10000'],
+    ['md5', 1.16, 0.05, users],
+    ['fnv-1a-64', 2.5, 0.4, users],
+  ])('with %s, the median imbalance over rings is %d', (hash, measured, tolerance, keys) => {
+    const { rings } = json(`ketama --nodes 10 --hash ${hash} --keys ${keys}`);
+    expect(Math.abs(rings.median - measured)).toBeLessThan(tolerance);
+    expect(rings.max).toBeGreaterThan(rings.min + tolerance);
+  });
+
+  test.each([
+    ['md5', 12],
+    ['fnv-1a-64', 98],
+  ])('with %s, %i percent of consecutive keys share a server', (hash, measured) => {
+    const owners: number[] = json(`ketama --nodes 10 --hash ${hash} --keys ${users}`).owners;
+    expect(
+      Math.abs(owners.filter((owner, i) => owner === owners[i - 1]).length / 10 - measured),
+    ).toBeLessThan(2);
+  });
+
+  test('a doubled weight moves keys between other servers, and a removal does not', () => {
+    const { strays, moved } = json('ketama --nodes 10 --keys 10000 --weight 3=2').moved;
+    expect(Math.abs(strays / 100 - 7.4)).toBeLessThan(2);
+    expect(Math.abs(moved / 100 - 16)).toBeLessThan(2);
+    expect(json('ketama --nodes 10 --keys 10000 --remove 3').moved.strays).toBe(0);
+  });
+});
+
 // The expected points and servers come from the output of libketama's own test.
 test('ketama has the same points as libketama, in ascending order', () => {
   const servers = [600, 300, 200, 350, 1000, 800, 950, 100].map(

@@ -86,8 +86,8 @@ describe('server selection', () => {
 
   // The model uses a different hash function, so each key was chosen to reach the servers in the measured order.
   test.each([
-    [150, [1, 1, 1, 1, 1], 'dabcdbacdabdabdbacdabdabdbacda', 66],
-    [125, [1, 2, 3, 1], 'bacbcccbbcacbcbcacbcbaccbbcacb', 5],
+    [150, [1, 1, 1, 1, 1], 'dabcdbacdabdabdbacdabdabdbacda', 488],
+    [125, [1, 2, 3, 1], 'bacbcccbbcacbcbcacbcbaccbbcacb', 10],
   ])('a hot key spills along the ring beyond %i percent', (bound, weights, order, key) => {
     const params = `balance: consistent-hash, weights: [${weights}]`;
     const servers = weights.length;

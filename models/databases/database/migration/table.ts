@@ -13,6 +13,7 @@ import {
   type Resource,
 } from '../../../../src/model/index.js';
 import { operationName } from '../../../kit/capacity.js';
+import { passQueue } from '../../../kit/own-queue.js';
 import { opsOf } from '../../../kit/transactions/requests.js';
 import type { Leader } from '../../../kit/transactions/types.js';
 import type { Ctx, State } from '../types.js';
@@ -67,6 +68,14 @@ function lockNeeded({ leader }: State, table: Table, request: Request): Waiter['
   if (table.isClosed) return 'table lock';
   const ops = table.locked === NO_ROWS ? undefined : opsOf(request);
   return Array.isArray(ops) && locksRowIn(table.locked, ops) ? 'backfill locks' : undefined;
+}
+
+/** Records that a new request of the table does not wait for the locks that it does not need. */
+export function passFreeLocks(state: State, table: Table, request: Request, ctx: Ctx): void {
+  const { alter, backfill } = ctx.params.migration!;
+  const needed = lockNeeded(state, table, request);
+  if (alter && needed !== 'table lock') passQueue('table lock', ctx);
+  if (backfill && needed !== 'backfill locks') passQueue('backfill locks', ctx);
 }
 
 /** Queues a request of the table behind the migration, if it needs one of its locks. Returns whether it did. */

@@ -1,22 +1,25 @@
 /** Algorithms on a hash ring: consistent hashing with bounded loads, and HAProxy's `random`. */
 import { type Candidate, isBusier, type Request } from '../../../../src/model/index.js';
-import {
-  type Key,
-  layoutOf,
-  member,
-  type Partitioner,
-  partitionerOf,
-} from '../../../kit/partitioners/index.js';
+import { createRing, type Ring } from '../../../kit/partitioners/algorithms/ring/points.js';
+import { pointsOf } from '../../../kit/partitioners/algorithms/ring.js';
+import { type Key, layoutOf, type Member, member } from '../../../kit/partitioners/index.js';
 import { type RequestPicker, type RingCandidate, totalWeight } from './picker.js';
 
-/** Picks the first server after the key's position on the ring, skipping servers above `boundPercent` of their fair share. */
+export interface RingRule {
+  /** Points on the ring for each unit of weight. */
+  readonly points: number;
+  /** Whether a key goes to the nearer of its two neighbouring points, instead of the next one. */
+  readonly takesNearer: boolean;
+}
+
+/** Picks the server of the key's position on the ring, skipping servers above `boundPercent` of their fair share. */
 export function consistentHash<S extends RingCandidate>(
   servers: readonly S[],
-  points: number,
+  rule: RingRule,
   boundPercent: number,
   keyOf: (request: Request) => Key,
 ): RequestPicker<S> {
-  const { next, weightChanged } = ringOf(servers, points);
+  const { next, weightChanged } = ringOf(servers, rule);
   return {
     pick(allowed, request) {
       const key = keyOf(request);
@@ -36,11 +39,11 @@ export function consistentHash<S extends RingCandidate>(
  */
 export function haproxyRandom<S extends RingCandidate>(
   servers: readonly S[],
-  points: number,
+  rule: RingRule,
   draws: number,
   random: () => number,
 ): RequestPicker<S> {
-  const { next, weightChanged } = ringOf(servers, points);
+  const { next, weightChanged } = ringOf(servers, rule);
   return {
     pick(allowed) {
       let best: S | undefined;
@@ -73,22 +76,21 @@ function slotsOf(servers: readonly Candidate[], boundPercent: number): readonly 
  * Maintains the hash ring. A server that is out of rotation keeps its points and is skipped, so only a weight change
  * rebuilds the ring.
  */
-function ringOf<S extends RingCandidate>(servers: readonly S[], points: number) {
-  let ring: Partitioner | undefined;
+function ringOf<S extends RingCandidate>(servers: readonly S[], { points, takesNearer }: RingRule) {
+  let ring: Ring | undefined;
+  let members: readonly Member[] = [];
   return {
-    next(key: Key, allowed: (server: S) => boolean): S | undefined {
-      ring ??= partitionerOf(
-        layoutOf(
-          'ring',
-          servers.map(({ address, weight }) => member(address, weight)),
-          { points },
-        ),
-      );
-      for (const index of ring.order(key)) if (allowed(servers[index]!)) return servers[index];
+    next({ high, low }: Key, allowed: (server: S) => boolean): S | undefined {
+      if (ring === undefined) {
+        members = servers.map(({ address, weight }) => member(address, weight));
+        ring = createRing(pointsOf(layoutOf('ring', members, { points })), members.length);
+      }
+      for (const index of takesNearer ? ring.nearest(high, low) : ring.walk(ring.next(high, low)))
+        if (allowed(servers[index]!)) return servers[index];
       return undefined;
     },
     weightChanged({ index, weight }: S): void {
-      if (weight > 0 && weight !== ring?.members[index]?.weight) ring = undefined;
+      if (weight > 0 && weight !== members[index]?.weight) ring = undefined;
     },
   };
 }

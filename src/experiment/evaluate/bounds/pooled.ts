@@ -5,6 +5,7 @@
  * runs give its error. A single run of a steady system is split into time windows instead.
  */
 
+import { formatRatio } from '../../../analysis/format.js';
 import {
   countAbove,
   countOf,
@@ -16,6 +17,7 @@ import { busiestOf, type Measure, measure, measureBounded } from '../../../analy
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import { type Sample, sizeOf } from '../../../analysis/metrics/sample.js';
 import { isShare } from '../../../analysis/metrics/share-counts.js';
+import { isUnevenlyLoaded, stationKey } from '../../../analysis/metrics/station.js';
 import type { Row } from '../../../analysis/results/result.js';
 import type { MeasureRecord } from '../../../analysis/run-record.js';
 import { roughRange, shareError } from '../../../analysis/stats/independent.js';
@@ -106,6 +108,7 @@ export function findPooled(
     ...findingOf(evaluation),
     ...busiest,
     ...reported,
+    ...spreadOverRuns(bound, evaluation.observed, perRun.values, all.merged),
     sample,
     qualifiers: qualifiersOf(measured),
   };
@@ -139,6 +142,19 @@ export function findPooled(
       return found.verdict === 'fail' && holds(bound, found.value!) ? undefined : verdict;
     },
   };
+}
+
+/**
+ * If each seed makes another node the busiest, as on a hash ring, a real system is like one of the runs and not like their
+ * mean. A utilisation that violates its bound in some of them therefore gets their number and range.
+ */
+function spreadOverRuns(bound: Bound, observed: string, values: readonly number[], merged: Metrics) {
+  if (bound.metric.kind !== 'utilisation') return undefined;
+  const station = merged.stations.get(stationKey(bound.of, busiestOf(merged, bound).station!.resource));
+  const runs = values.filter((value) => !holds(bound, value)).length;
+  if (runs === 0 || !station || station.busiestNodes.size < 2 || !isUnevenlyLoaded(station)) return undefined;
+  const range = `${formatRatio(Math.min(...values))} to ${formatRatio(Math.max(...values))}`;
+  return { observed: `${observed}; ${range} in single runs`, violating: { runs, of: values.length } };
 }
 
 /** A mean is representative only if this bound on the share of failed operations holds. */

@@ -14,6 +14,7 @@ Fields of the --json output (lists that are too long are null):
              low99 and high99 (the range that contains 99 % of the nodes), and
              standardError (population standard deviation divided by the mean)
   space      the same statistics for the hash space, if it is known exactly
+  rings      maxOverMean over rings with other node names: median, min and max
   nodes      id, weight, zone, keys, share, copies, space and limit of each node
   owners     the owner of each key, in key order; likewise hashes and replicas
   moved      keys that changed owner: their share (movedRatio), the minimum
@@ -89,9 +90,15 @@ function addSettings(command: Command, { reads, defaults }: Algorithm): void {
   const usual = { ...DEFAULTS, ...defaults, capacity: 'twice the nodes, at least 64' };
   const add = (name: SettingName | 'hash', flags: string, about: string) =>
     command.addOption(
-      new Option(flags, `${about} (default: ${usual[name]})`).hideHelp(!reads.includes(name)),
+      new Option(flags, `${about} (default: ${usual[name] === 'ketama' ? 'md5' : usual[name]})`).hideHelp(
+        !reads.includes(name),
+      ),
     );
-  add('hash', '--hash <name>', `the hash function of keys and nodes: ${oneOf(HASH_NAMES)}`);
+  add(
+    'hash',
+    '--hash <name>',
+    `the hash function of keys and, except in ketama, of nodes: ${oneOf(HASH_NAMES)}`,
+  );
   for (const [name, { option, placeholder, about }] of Object.entries(SETTINGS))
     add(name as SettingName, `${option} <${placeholder}>`, about);
 }

@@ -53,10 +53,27 @@ export function resultOf(options: PartitionOptions): PartitionResult {
     ...(algorithm.name === 'shuffle' ? { shards: shardsOf(members.length, settings.shardSize) } : {}),
     ...(after === undefined ? {} : { moved: movedBetween(before, after, options) }),
     ...before.spread,
+    ...otherRings(options, before.points.points?.length),
     ...(algorithm.name === 'range' ? {} : { hashes: hashesOf(keys, settings) }),
     ...(after === undefined ? {} : { after: { ...after.spread, ...after.points } }),
     ...before.points,
   };
+}
+
+/** Another ring falls within the range of 21 with a probability of 20/22. */
+const RINGS = 21;
+/** Larger rings take too long to build that many times. */
+const REBUILT_POINTS_MAX = 20_000;
+
+/** The imbalance of the same keys if the nodes had other names, because one ring may be lucky. */
+function otherRings({ layout, keys }: PartitionOptions, points = Infinity): Pick<PartitionResult, 'rings'> {
+  if (points > REBUILT_POINTS_MAX || keys.length > OWNERS_MAX) return {};
+  const peaks = Array.from({ length: RINGS }, (_, ring) => {
+    const members = layout.members.map((each) => ({ ...each, id: `${ring}.${each.id}` }));
+    const owners = ownersOf(partitionerOf({ ...layout, members }), keys);
+    return balanceOf(loadsOf(owners, members.length), members).maxOverMean;
+  }).sort((a, b) => a - b);
+  return { rings: { count: RINGS, median: peaks[RINGS >> 1]!, min: peaks[0]!, max: peaks.at(-1)! } };
 }
 
 /** A layout, and the owners of the keys in it. */
@@ -97,7 +114,7 @@ function inspectLayout(layout: Layout, options: PartitionOptions): Probe {
       ? {}
       : { replicas: copies.sets?.map((set) => set.map((each) => ids[each]!)) ?? null }),
   };
-  return { members, owners, spread, points: pointsIn(partitioner, settings, ids) };
+  return { members, owners, spread, points: pointsIn(partitioner, layout, ids) };
 }
 
 /** Counts the replicas on each node. Also lists the replica nodes of each key, unless there are too many keys. */
@@ -115,12 +132,12 @@ function copiesOf(partitioner: Partitioner, keys: Keys, replicas: number) {
 
 function pointsIn(
   { points }: Partitioner,
-  { hash }: Settings,
+  { algorithm, settings }: Layout,
   ids: readonly Id[],
 ): { readonly points?: Points } {
   if (points === undefined) return {};
   const all = points();
-  const narrow = HASHES[hash].bits === 32;
+  const narrow = algorithm === 'ketama' || HASHES[settings.hash].bits === 32;
   const placeOf = ({ high, low }: { readonly high: number; readonly low: number }) =>
     narrow ? `${high}` : `${BigInt(high) * 4294967296n + BigInt(low)}`;
   return {

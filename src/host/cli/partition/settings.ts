@@ -81,6 +81,8 @@ export function readSettings(
     throw new UsageError(
       `--hash murmur2 is Kafka's 31-bit hash, which is for modulo, not for ${algorithm.name}`,
     );
+  // Ketama reads MD5 in its own byte order.
+  if (settings.hash === 'md5' && algorithm.name === 'ketama') settings.hash = 'ketama';
   return { ...DEFAULTS, ...algorithm.defaults, ...settings };
 }
 

@@ -17,13 +17,21 @@ const LISTED_MAX = 20;
 const FLOWS_MAX = 10;
 
 export function partitionText(result: PartitionResult, keys: readonly string[]): string {
-  const { algorithm, settings, members, moved, after, shards, notes, source } = result;
+  const { algorithm, settings, members, moved, after, shards, rings, notes, source } = result;
   const set = Object.entries(settings).map(([name, value]) => `${name} ${value}`);
   const title = `${algorithm}, ${formatCount(members, 'node')}, ${formatCount(result.keys, 'key')}`;
   const blocks: readonly Block[] = [
     ...ownerTable(result, after, keys),
     ...nodeTable(result.nodes ?? []),
     balanceTable(result, after),
+    ...(rings === undefined
+      ? []
+      : [
+          table(
+            [`${rings.count} rings with other node names`, right('median'), right('best'), right('worst')],
+            [['max / mean', ...[rings.median, rings.min, rings.max].map((each) => formatNumber(each))]],
+          ),
+        ]),
     ...(shards === undefined
       ? []
       : [

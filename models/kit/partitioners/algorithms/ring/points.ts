@@ -22,6 +22,8 @@ export interface Ring {
   readonly memberAt: (point: number) => number;
   /** Walks around the ring from the given point, and yields each member the first time that it appears. */
   readonly walk: (point: number) => Iterable<number>;
+  /** Yields each member once, by the distance of its nearest point on either side of a position. */
+  readonly nearest: (high: number, low: number) => Iterable<number>;
   /** Distance from a position to a point, as a share of the ring. */
   readonly distance: (high: number, low: number, point: number) => number;
   /** All points in ring order. */
@@ -64,6 +66,18 @@ export function createRing(points: readonly Point[], members: number): Ring {
       const seen = new Set<number>();
       for (let i = 0; i < size && seen.size < members; i++) {
         const member = owners[(point + i) % size]!;
+        if (!seen.has(member)) yield member;
+        seen.add(member);
+      }
+    },
+    *nearest(high, low) {
+      const at = fraction(high, low);
+      const seen = new Set<number>();
+      let ahead = next(high, low);
+      let behind = ahead + size - 1;
+      while (ahead <= behind && seen.size < members) {
+        const isAhead = (place(ahead % size) - at + 1) % 1 <= (at - place(behind % size) + 1) % 1;
+        const member = owners[(isAhead ? ahead++ : behind--) % size]!;
         if (!seen.has(member)) yield member;
         seen.add(member);
       }

@@ -1,0 +1,112 @@
+/**
+ * The hash rings of nginx 1.22.1 and HAProxy 2.6.12, measured in January 2027 with ten equal servers. The peak is the share
+ * of the busiest server relative to the mean. The tolerance is 0.05 for its median, and 6 points for bounded loads.
+ */
+import { expect, test } from 'vitest';
+import { keyOf } from '../../../models/kit/partitioners/index.js';
+import { consistentHash, type RingRule } from '../../../models/traffic/load-balancer/pick/ring.js';
+import { RINGS } from '../../../models/traffic/load-balancer/pick.js';
+import type { Request } from '../../../src/model/index.js';
+import { parsed, resultOf } from '../../experiment/queues.js';
+import { evaluated } from '../../support/evaluated.js';
+import { balance } from './rig.js';
+
+const HAPROXY = RINGS['haproxy@2.6'];
+const KEYS = Array.from({ length: 10_000 }, (_, i) => keyOf(`${i}`, 'murmur3-128'));
+
+function ringOf(rule: RingRule, set: number, weight = 1, bound = Infinity) {
+  const servers = Array.from({ length: 10 }, (_, index) => ({
+    index,
+    weight,
+    load: 0,
+    address: `${set} ${index}`,
+  }));
+  const { pick } = consistentHash(servers, rule, bound, ({ key }) => KEYS[key as number]!);
+  return { servers, serverOf: (key: number) => pick(() => true, { key } as Request)! };
+}
+
+function medianPeak(rule: RingRule, weight = 1): number {
+  const peaks = Array.from({ length: 61 }, (_, set) => {
+    const { servers, serverOf } = ringOf(rule, set, weight);
+    for (const key of KEYS.keys()) serverOf(key).load++;
+    return Math.max(...servers.map(({ load }) => load)) / 1000;
+  });
+  return peaks.sort((a, b) => a - b)[30]!;
+}
+
+test.each([
+  ['nginx@1.22', 1, 1.13],
+  ['haproxy@2.6', 1, 1.26],
+  ['haproxy@2.6', 100, 1.04],
+] as const)('%s with the weight %i has a median peak of %d', (like, weight, measured) => {
+  expect(medianPeak(RINGS[like], weight)).toBeCloseTo(measured, 1);
+});
+
+test('taking the next point instead of the nearer one is less even than HAProxy', () => {
+  expect(medianPeak({ ...HAPROXY, takesNearer: false })).toBeGreaterThan(1.26 + 0.05);
+});
+
+test.each([
+  [1, 0],
+  [5, 39],
+  [20, 31],
+  [100, 6],
+])('with a load bound of 150 and %i open requests, %i percent miss their own server', (count, measured) => {
+  let missed = 0;
+  for (let set = 0; set < 10; set++) {
+    const [plain, bounded] = [ringOf(HAPROXY, set), ringOf(HAPROXY, set, 1, 150)];
+    const open: typeof plain.servers = [];
+    for (let key = 0; key < 3000; key++) {
+      if (open.length === count) open.splice(KEYS[key]!.low % count, 1)[0]!.load--;
+      const server = bounded.serverOf(key);
+      server.load++;
+      open.push(server);
+      if (server.index !== plain.serverOf(key).index) missed++;
+    }
+  }
+  expect(Math.abs(missed / 300 - measured)).toBeLessThanOrEqual(measured && 6);
+});
+
+test.each([
+  ['haproxy@2.6', 100],
+  ['nginx@1.22', 0],
+])('if %s lists its servers in another order, %i of 100 keys move', (like, moved) => {
+  const requests = Array.from({ length: 100 }, (_, key) => ({ at: key / 100, key }));
+  const [before, after] = ['s, spare', 'spare, s'].map(
+    (groups) =>
+      balance(`like: ${like}, balance: consistent-hash, upstream: [${groups}]`, requests, {
+        servers: 5,
+        spare: 5,
+      }).order,
+  );
+  expect([...before!].filter((server, key) => server !== after![key])).toHaveLength(moved);
+});
+
+test.each([
+  ['hash', 1],
+  ['consistent-hash', 4],
+])('nginx with %s sends one key to %i of the four addresses of a name', (algorithm, used) => {
+  const { evaluations } = evaluated(`
+duration: 5s
+nodes:
+  lb: { model: load-balancer, params: { like: nginx, upstream: name, balance: ${algorithm} } }
+  name: { model: regions/dns, params: { upstream: api } }
+  api: { model: service, count: 4, params: { cores: 1, operations: [ compute 4ms ] } }
+clients: { users: { target: lb, arrivals: constant(100/s), keys: uniform(1) } }
+expect: [ utilisation(api.cores) < 50% ]`);
+  expect(evaluations[0]!.value).toBeCloseTo(0.4 / used, 2);
+});
+
+test.each([
+  ['consistent-hash', true],
+  ['round-robin', false],
+])('with %s, a bound on the utilisation reports its spread over the runs: %s', (algorithm, isReported) => {
+  const text = `
+duration: 10s
+nodes:
+  lb: { model: load-balancer, params: { like: haproxy, upstream: api, balance: ${algorithm} } }
+  api: { model: service, count: 5, params: { cores: 1, operations: [ compute 2ms ] } }
+clients: { users: { target: lb, arrivals: constant(1000/s), history: false } }
+expect: [ utilisation(api.cores) < 39% ]`;
+  expect(resultOf(parsed(text), 6).expectations[0]!.observed.includes('in single runs')).toBe(isReported);
+});
