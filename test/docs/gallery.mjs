@@ -55,6 +55,7 @@ const PICTURES = [
   ['sweep', 'caching/stampede', [], { stampedes: 'cache-stampede' }],
   ['hunt', 'consensus/raft-stale-reads', [], { operations: 'stale-read' }],
   ['run', 'consensus/raft-leader-partition', [], { leadership: 'leader-partition-leadership' }],
+  ['sweep', 'consensus/cluster-size', [], { expectation: 'cluster-size' }],
   ['sweep', 'consensus/byzantine-cost', [], { expectation: 'byzantine-cost' }],
   ['sweep', 'replication/guarantees', [], { guarantees: 'guarantees' }],
   ['sweep', 'replication/quorum-price', [], { 't-visibility': 'quorum-price' }],

@@ -17,9 +17,10 @@ const PROTOCOL = theory(
 const COMPARISONS = {
   service: real('latency and capacity of Node.js services that mostly wait', STACK),
   database: real(
-    'pools and locks of PostgreSQL, but not replication or failover',
+    'pools and locks of PostgreSQL, and the processor time of its replication, but not lag or failover',
     STACK,
     'models/databases/hot-rows.slow',
+    'models/kit/replication-cost.slow',
   ),
   'caching/cache': real('a restart of Redis, and its evictions', STACK, 'models/kit/eviction/redis.slow'),
   'caching/service': theory('only the probability of an early refresh', 'models/caching/load.slow'),
@@ -82,9 +83,9 @@ const COMPARISONS = {
   ),
   'releases/monitoring': real('alerts of Prometheus', 'models/releases/prometheus.slow'),
   'releases/migration': theory('load and durations, by arithmetic', 'models/releases/migration.slow'),
-  'replication/leader-follower': theory(
-    'only the timeout of its failure detector',
-    'models/replication/leader-detector',
+  'replication/leader-follower': real(
+    'only the processor time of replication in Valkey',
+    'models/kit/replication-cost.slow',
   ),
   'replication/leaderless': theory(
     'stale reads and latency in the WARS model',
