@@ -5,7 +5,6 @@
  */
 
 import { withField } from '../kernel/collect.js';
-import type { Message } from './message.js';
 
 /** A stream of events that models report with `ctx.emit`. Expectations and charts read it with `eventsOf`. */
 export interface Channel<Event> {
@@ -209,4 +208,5 @@ export const needsEqualReplies = defineTrait<(nodes: number) => number>('needs e
  * Declares the messages between a model's nodes that carry the data for the response to a request. The function returns
  * the id of that request, and the message then has the size of the response.
  */
-export const carriesResponse = defineTrait<(message: Message) => number | undefined>('carries a response');
+export const carriesResponse =
+  defineTrait<(message: { readonly kind: string }) => number | undefined>('carries a response');

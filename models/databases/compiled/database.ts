@@ -49,9 +49,9 @@ export const databaseLowering: Lowering = {
     any: ['service', 'cores', 'maxConnections', 'queueLimit', 'lockOrder', ...REPLICATION, ...WITHOUT_EFFECT],
     only: {
       servicePerItem: ({ delays, other }) => isEmpty([delays]) && isZero(other),
-      servicePerSync: isZero,
-      servicePerReplica: isZero,
-      replicaService: isZero,
+      servicePerSync: ({ delay }) => isZero(delay),
+      servicePerReplica: ({ delay }) => isZero(delay),
+      replicaService: ({ delay }) => isZero(delay),
       contention: 0,
       crosstalk: 0,
       reads: 'any',

@@ -166,13 +166,13 @@ function byGroup(ids: readonly NodeId[], ctx: Ctx): readonly (readonly NodeId[])
 
 /**
  * HAProxy places a server by its id, which is its place in the configuration. The model lacks HAProxy's hash function, so
- * each seed draws one, through an address that is the same for all balancers.
+ * each seed draws one, through an address that all balancers of these servers share.
  */
 function addressOf(id: NodeId, ctx: Ctx): string {
   const { like, upstream, local, backup } = ctx.params;
-  return like === HAPROXY
-    ? `${ctx.address(0)} ${[...upstream, ...local, ...backup].indexOf(id)}`
-    : ctx.address(id);
+  if (like !== HAPROXY) return ctx.address(id);
+  const listed = [...upstream, ...local, ...backup];
+  return `${ctx.address(Math.min(...listed))} ${listed.indexOf(id)}`;
 }
 
 const createServer = (id: NodeId, level: number, weight: number, ctx: Ctx): Server => ({

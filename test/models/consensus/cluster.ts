@@ -89,7 +89,15 @@ const DEFAULTS: Params = {
 const NO_TIME = Object.assign(() => 0, { isZero: true });
 
 /** Requests need no connection and no processor time, and followers apply writes at once. */
-const NO_LIMITS = { maxConnections: Infinity, service: NO_TIME, servicePerItem: NO_TIME, applyTime: NO_TIME };
+const NO_LIMITS = {
+  maxConnections: Infinity,
+  service: NO_TIME,
+  servicePerItem: NO_TIME,
+  applyTime: NO_TIME,
+  servicePerSync: NO_TIME,
+  servicePerReplica: NO_TIME,
+  replicaService: NO_TIME,
+};
 
 export function createCluster(count: number, changed: Partial<Params> = {}): Cluster {
   const params: Params = { ...NO_LIMITS, ...DEFAULTS, ...changed };
