@@ -49,9 +49,9 @@ export const databaseLowering: Lowering = {
     any: ['service', 'cores', 'maxConnections', 'queueLimit', 'lockOrder', ...REPLICATION, ...WITHOUT_EFFECT],
     only: {
       servicePerItem: ({ delays, other }) => isEmpty([delays]) && isZero(other),
-      servicePerSync: ({ delay }) => isZero(delay),
-      servicePerReplica: ({ delay }) => isZero(delay),
-      replicaService: ({ delay }) => isZero(delay),
+      servicePerSync: ({ distribution }) => isZero(distribution),
+      servicePerReplica: ({ distribution }) => isZero(distribution),
+      replicaService: ({ distribution }) => isZero(distribution),
       contention: 0,
       crosstalk: 0,
       reads: 'any',

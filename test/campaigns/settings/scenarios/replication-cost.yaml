@@ -1,3 +1,4 @@
+# Stores whose replication takes processor time.
 duration: 2s
 nodes:
   db:
