@@ -140,6 +140,8 @@ const BEGIN_BADLY = [
   'traffic/keep-alive-race.yaml',
   'traffic/websockets-behind-nginx.yaml',
 ];
+/** The last point of these sweeps violates one bound. */
+const END_BADLY = ['consensus/cluster-size.yaml', 'replication/speculative-retry.yaml'];
 /** In this mode a model throws if it shares a message or a disk record. The event queue must not affect the result. */
 const STRICT = { queue: 'heap', freeze: true } as const;
 /** A scenario is long if its runs have more events than this. */
@@ -151,7 +153,7 @@ function outcomeAt(file: string, end: 'first' | 'last') {
   const failure = (reasons: unknown) => ({ verdict: 'fail', reasons });
   if (end === 'last' && OVERLOADED.includes(file))
     return failure([expect.stringContaining('grows without bound')]);
-  if (end === 'first' && BEGIN_BADLY.includes(file)) return failure([expect.any(String)]);
+  if ((end === 'first' ? BEGIN_BADLY : END_BADLY).includes(file)) return failure([expect.any(String)]);
   // At the full size, 40 writers finish a celebrity's 200 jobs in 0.26 s, so their order does not matter.
   if (file === 'designs/news-feed.yaml') return { verdict: 'pass', reasons: [] };
   if (file.startsWith(end === 'first' ? 'outages/' : 'designs/')) return failure(expect.any(Array));

@@ -19,6 +19,7 @@ function ringOf(rule: RingRule, set: number, weight = 1, bound = Infinity) {
     index,
     weight,
     load: 0,
+    penalty: 0,
     address: `${set} ${index}`,
   }));
   const { pick } = consistentHash(servers, rule, bound, ({ key }) => KEYS[key as number]!);
