@@ -34,6 +34,8 @@ import { majorityOf } from '../kit/majority.js';
 import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { replayResources } from '../kit/replay.js';
 import { withLag } from '../kit/replayed-log.js';
+import { FREE_REPLICATION, withReplicationCost } from '../kit/replication-cost.js';
+import { heartbeatWork, replicationWork } from '../kit/replication-demand.js';
 import { callOneOf } from '../kit/routing-demand.js';
 import {
   acksOf,
@@ -86,9 +88,14 @@ function served(p: MeansOf<typeof params>, load: Load): Demand {
   const acks = acksOf(p, load);
   const elects = p.failover === 'automatic' && nodes > 2;
   const quorum = elects || p.replication === 'sync' ? majorityOf(nodes) : Math.min(nodes, 1 + acks);
+  const work = replicationWork(load, {
+    heartbeat: heartbeatOf(p.failoverAfter),
+    reads: 'any',
+    sharesBatches: true,
+  });
   return demand.on('primary', [
     demand.needs(hasArbiter(p, nodes) ? 1 : quorum),
-    connected(load, transacted(load, replicated(load, acks, exchangeOf(load, true)))),
+    connected(load, transacted(load, [work, replicated(load, acks, exchangeOf(load, true))])),
     !load.isRead && p.outbox !== 'none' && demand.later(relayed(p, load, acks)),
   ]);
 }
@@ -140,7 +147,7 @@ const store: Model<Database> = {
     'SQL, indexes and vacuum: their cost belongs in `service`. Connections cost nothing and stay open, ' +
     'unless the caller’s policy has a `connection`. The nodes elect the primary among themselves, so an automatic failover needs a majority. With two nodes ' +
     'or a manual failover, no majority is needed, and a partition can leave two primaries. A synchronous pair without `strictSync` has an arbiter instead, which never fails and is on the side of most callers in a partition. A partitioned primary serves its clients until it learns ' +
-    'of its successor. Replay uses no core and never cancels queries. Only the table of the `migration` has a table lock. The outbox relay runs inside the primary and adds no load.',
+    'of its successor. Replay never cancels queries. Only the table of the `migration` has a table lock. The outbox relay runs inside the primary and adds no load.',
   operations: OPERATIONS,
   countMax: 100,
   params,
@@ -178,6 +185,7 @@ const store: Model<Database> = {
         failoverAfter: 'a replica is promoted',
         deadlockTimeout: 'a deadlock is found within a shard',
         queueLimit: { queueOf: 'maxConnections' },
+        ...FREE_REPLICATION,
       }),
     }),
     delivers({
@@ -198,7 +206,11 @@ const store: Model<Database> = {
   demand: {
     request: databaseDemand,
     // The resource `replay` is idle without replicas or writes.
-    perSecond: (p) => [heartbeats(heartbeatOf(p.failoverAfter)), demand.use('replay', 1, 0)],
+    perSecond: (p, load) => [
+      heartbeats(heartbeatOf(p.failoverAfter)),
+      heartbeatWork(load, heartbeatOf(p.failoverAfter)),
+      demand.use('replay', 1, 0),
+    ],
   },
   init: start,
   after(state, ctx) {
@@ -255,7 +267,14 @@ const store: Model<Database> = {
   monitor,
 };
 
-export const database = withEngine(withDroppedTables(store), recordsIn);
+const withCost = withReplicationCost(withDroppedTables(store), {
+  commit: ({ log }) => log.commit,
+  followers: ({ log }) => (log instanceof StreamingLog ? log.protocol.peers.size : 0),
+  round: ({ log }) => (log instanceof StreamingLog ? log.protocol.round : 0),
+  recordsIn,
+});
+
+export const database = withEngine(withCost, recordsIn);
 
 /** Selects the most recently promoted primary, or no node during a failover. */
 const primaryOf = (nodes: readonly NodeView<State>[]): readonly NodeView<State>[] =>

@@ -100,10 +100,12 @@ interface Led {
    */
   readonly reads: 'any' | 'leader' | 'quorum' | 'log';
   readonly exchange?: Exchange;
+  /** The processor time of replication. */
+  readonly work?: Demand;
 }
 
 /** A request to a key-value store whose nodes elect a leader by majority. */
-export function leaderDemand(load: Load, { acks, reads, exchange }: Led): Demand {
+export function leaderDemand(load: Load, { acks, reads, exchange, work = false }: Led): Demand {
   if (load.isRead && reads === 'any') return connected(load, executed(load));
   const agreed = load.isRead
     ? [
@@ -114,7 +116,7 @@ export function leaderDemand(load: Load, { acks, reads, exchange }: Led): Demand
     : replicated(load, acks, exchange);
   return demand.on('primary', [
     demand.needs(majorityOf(load.nodes)),
-    connected(load, [executed(load), agreed]),
+    connected(load, [executed(load), work, agreed]),
   ]);
 }
 

@@ -203,3 +203,10 @@ export const defineInheritedMeta = <Value>(name: string): MetaSlot<Value> => ({
  * equal replies. Refusals and resets do not count, so a call without enough replies times out.
  */
 export const needsEqualReplies = defineTrait<(nodes: number) => number>('needs equal replies');
+
+/**
+ * Declares the messages between a model's nodes that carry the data for the response to a request. The function returns
+ * the id of that request, and the message then has the size of the response.
+ */
+export const carriesResponse =
+  defineTrait<(message: { readonly kind: string }) => number | undefined>('carries a response');

@@ -49,6 +49,9 @@ export const databaseLowering: Lowering = {
     any: ['service', 'cores', 'maxConnections', 'queueLimit', 'lockOrder', ...REPLICATION, ...WITHOUT_EFFECT],
     only: {
       servicePerItem: ({ delays, other }) => isEmpty([delays]) && isZero(other),
+      servicePerSync: ({ distribution }) => isZero(distribution),
+      servicePerReplica: ({ distribution }) => isZero(distribution),
+      replicaService: ({ distribution }) => isZero(distribution),
       contention: 0,
       crosstalk: 0,
       reads: 'any',
