@@ -13,6 +13,7 @@
 
 import { electsLeader, type Model, type NodeId, type NodeView } from '../../src/model/index.js';
 import { withCapacity } from '../kit/capacity.js';
+import type { EngineSettings } from '../kit/engine/params.js';
 import { recordsInCommand, withEngine } from '../kit/engine/store.js';
 import { fencedBy } from '../kit/fencing.js';
 import { entriesOf, machineEntries, OPERATIONS } from '../kit/key-value.js';
@@ -21,7 +22,6 @@ import { majorityOf } from '../kit/majority.js';
 import { applyCommitted, isWrite } from '../kit/raft/apply.js';
 import { executes } from '../kit/raft/client.js';
 import { handlers } from '../kit/raft/handlers.js';
-import type { RaftMessage } from '../kit/raft/messages.js';
 import { writes } from '../kit/raft/monitor/writes.js';
 import { monitor } from '../kit/raft/monitor.js';
 import { params } from '../kit/raft/params.js';
@@ -112,8 +112,9 @@ function replicas(nodes: readonly NodeView<State>[]): readonly NodeId[] {
 const configIndex = ({ configs }: State): number => configs[configs.length - 1]!.index;
 
 /** Estimates the size of a message as a 64-byte header plus 64 bytes for each entry, key or session. */
-function bytes(message: RaftMessage): number {
+function bytes(message: Raft['messages'], params: object): number {
   if (message.kind === 'append') return 64 + 64 * message.entries.length;
   if (message.kind !== 'installSnapshot') return 64;
-  return 64 + 64 * (message.snapshot.data.length + message.snapshot.sessions.length);
+  const stored = (params as { engine?: EngineSettings }).engine?.stored ?? 0;
+  return stored + 64 + 64 * (message.snapshot.data.length + message.snapshot.sessions.length);
 }

@@ -53,6 +53,7 @@ type Host = Pick<
   | 'self'
   | 'disk'
   | 'send'
+  | 'isSendingBulk'
   | 'setTimer'
   | 'cancelTimer'
   | 'monotonicClock'
@@ -188,6 +189,7 @@ function raftContext(host: Host, members: readonly NodeId[]): Ctx {
       initialMembers: 0,
     },
     send: host.send.bind(host),
+    isSendingBulk: host.isSendingBulk.bind(host),
     setTimer: host.setTimer.bind(host),
     cancelTimer: host.cancelTimer.bind(host),
     monotonicClock: host.monotonicClock.bind(host),

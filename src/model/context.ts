@@ -116,6 +116,8 @@ export interface Context<T extends ModelTypes> {
 
   /** Sends over the network: the message may arrive late, twice, out of order or never, depending on the link. */
   send(to: NodeId, message: MessagesOf<T> | SentBy<T> | Request | Reply): void;
+  /** Whether this node is still transferring a `BulkMessage` to the other node. */
+  isSendingBulk(to: NodeId): boolean;
   /** Sends to each other member of the group, in order. */
   broadcast(message: MessagesOf<T>): void;
   /**

@@ -64,6 +64,7 @@ export {
 } from './extensions.js';
 export type { ServeOptions, Ticket, WorkOptions } from './job.js';
 export type {
+  BulkMessage,
   CallResult,
   ConnectionEvent,
   ConnectionFailure,

@@ -17,6 +17,15 @@ export interface Message {
   readonly kind: string;
 }
 
+/**
+ * A message that copies stored data to another node. It has a connection of its own, so other messages do not wait for it.
+ * Its values count in full each time that it is sent. If bandwidth delays it, the run lists it as an event.
+ */
+export interface BulkMessage extends Message {
+  /** `name` is a noun, such as `snapshot`. `reason` describes the receiver, as in `15 log entries behind`. */
+  readonly bulk?: { readonly name: string; readonly reason: string; readonly data: unknown };
+}
+
 /** A message with its sender. For timers and sync completions, the sender is the receiving node itself. */
 export type Received<M extends Message> = M & { readonly from: NodeId };
 

@@ -3,7 +3,7 @@
  *
  * Entries, configurations and snapshots are immutable, so nodes, messages and disks share them.
  */
-import type { Json, NodeId, Request } from '../../../src/model/index.js';
+import type { BulkMessage, Json, NodeId, Request } from '../../../src/model/index.js';
 import type { Synced } from '../group-commit.js';
 import type { Operation, Session } from '../key-value.js';
 
@@ -89,7 +89,7 @@ export type AppendReply = {
   readonly round: number;
 };
 
-export type InstallSnapshot = {
+export type InstallSnapshot = BulkMessage & {
   readonly kind: 'installSnapshot';
   readonly term: number;
   readonly snapshot: Snapshot;

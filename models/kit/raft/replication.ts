@@ -15,7 +15,7 @@ import { configOf, type Peer, type State } from './state.js';
 import { sendDurably, storeEntry, truncateFrom } from './storage.js';
 import type { Ctx } from './types.js';
 
-/** Number of heartbeat rounds after which an unacknowledged snapshot is sent again. */
+/** A snapshot counts as lost if the follower acknowledges a heartbeat this many rounds after it, but not the snapshot. */
 const SNAPSHOT_ROUNDS = 10;
 
 /** §5.3: the leader appends the command to its own log. */
@@ -56,7 +56,8 @@ export function sendHeartbeats(state: State, ctx: Ctx): void {
 /** Sends the next batch to a follower, which may be empty, or probes after a refusal. */
 export function sendAppend(state: State, peer: Peer, ctx: Ctx): void {
   if (peer.snapshotRound > 0) {
-    if (state.round - peer.snapshotRound < SNAPSHOT_ROUNDS) {
+    if (ctx.isSendingBulk(peer.id)) peer.snapshotRound = state.round;
+    if (peer.round - peer.snapshotRound < SNAPSHOT_ROUNDS) {
       ctx.send(peer.id, emptyHeartbeat(state));
       return;
     }
@@ -100,6 +101,7 @@ const emptyHeartbeat = (state: State): Received<Append> => ({
 /** §7: sends a snapshot to a follower that needs entries that the leader has compacted away. */
 function sendSnapshot(state: State, peer: Peer, ctx: Ctx): void {
   ctx.count('snapshots-sent');
+  const reason = `${lastIndex(state.log) + 1 - peer.next} log entries behind`;
   peer.snapshotRound = Math.max(1, state.round);
   peer.probing = true;
   peer.refused = Infinity;
@@ -108,6 +110,7 @@ function sendSnapshot(state: State, peer: Peer, ctx: Ctx): void {
     kind: 'installSnapshot',
     term: state.term,
     snapshot: state.snapshot,
+    bulk: { name: 'snapshot', reason, data: state.snapshot.data },
     round: state.round,
   };
   ctx.send(peer.id, message);
@@ -216,9 +219,9 @@ export function backUp(state: State, peer: Peer, refusal: AppendReply): void {
   peer.probing = true;
 }
 
-/** Whether a refusal is out of date, because the leader has since moved `next` back or `match` past the refused index. */
+/** Whether the leader has sent a snapshot since a refusal, or has moved `next` back or `match` past the refused index. */
 export const isStaleRefusal = (peer: Peer, refusal: AppendReply): boolean =>
-  refusal.index <= peer.match || refusal.index >= peer.next;
+  peer.snapshotRound > 0 || refusal.index <= peer.match || refusal.index >= peer.next;
 
 /** Updates the leader's list of peers, so that it contains exactly the other voters and the given learners. */
 export function trackPeers(state: State, learners: readonly NodeId[], ctx: Ctx): void {

@@ -27,7 +27,7 @@ export interface Peer {
   probing: boolean;
   /** The last `prevIndex` that the follower refused during the current search, or `Infinity` if there is none. */
   refused: number;
-  /** Round in which the last snapshot was sent; 0 if none is in progress. */
+  /** The last round in which a snapshot was being sent; 0 if none is in progress. */
   snapshotRound: number;
   /** The latest heartbeat round that the follower has acknowledged. */
   round: number;

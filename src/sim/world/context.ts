@@ -105,6 +105,10 @@ export class NodeContext implements ContextWithTimers {
       this.world.work.sent(this.node, this.world.nodes[to]!, message as Request);
   }
 
+  isSendingBulk(to: NodeId): boolean {
+    return this.world.network.transfers?.hasBulk(this.id, to) === true;
+  }
+
   broadcast(message: Message): void {
     const sent = signed(message, this.self);
     for (let i = 0; i < this.members.length; i++) {

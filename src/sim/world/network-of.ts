@@ -1,5 +1,6 @@
 /** Creates the network of a world, and supplies it with message sizes and with random streams named after nodes. */
 
+import { formatBytes } from '../../analysis/format.js';
 import type { Message, Reply, Request } from '../../model/message.js';
 import type { WorldCore } from './core.js';
 import { handlerOf } from './handlers.js';
@@ -14,7 +15,7 @@ import { Transfers } from './wire/transfers.js';
 /** What the network needs from the world. */
 type NetworkHost = Pick<
   WorldCore,
-  'kernel' | 'nodes' | 'topology' | 'meters' | 'trace' | 'stream' | 'guard' | 'asNode'
+  'kernel' | 'nodes' | 'topology' | 'meters' | 'trace' | 'stream' | 'guard' | 'asNode' | 'recorder'
 >;
 
 /** Creates the network. `deliver` is the number of the event handler that delivers a message. */
@@ -37,6 +38,16 @@ export function networkOf(
       retransmissions ??= new Retransmissions(world);
       retransmissions.dropped(from, to, message);
     },
+    beginsBulk(from, to, { bulk }, bytes) {
+      const { name, mode } = nodes[to]!;
+      if (mode !== 'down')
+        world.recorder.event(
+          'state',
+          nodes[from]!.name,
+          bulk!.name,
+          `${formatBytes(bytes)} to ${name} (${bulk!.reason})`,
+        );
+    },
     guard: (count: number, what: string) => world.guard(count, what),
     trace: trace && ((from, to, message, at, fate) => trace.message(from, to, message, kernel.now, at, fate)),
   };
@@ -45,7 +56,10 @@ export function networkOf(
 
 /** The size of a message: that of its payload, or the size that the models declare for it, whichever is larger. */
 export const bytesOf = (world: NetworkHost, from: Node, to: Node, message: Message): number =>
-  Math.max(payloadOf(message), declaredBytes(world, from, to, message));
+  // No connection opens to a node that is down.
+  to.mode === 'down' && 'bulk' in message
+    ? MESSAGE_BYTES
+    : Math.max(payloadOf(message), declaredBytes(world, from, to, message));
 
 function declaredBytes(world: NetworkHost, from: Node, to: Node, message: Message): number {
   const { model } = from.group;

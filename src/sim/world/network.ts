@@ -13,7 +13,7 @@ import type { Kernel } from '../../kernel/kernel.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Link } from '../../language/links/link.js';
-import type { Message, NodeId, Reply, Request } from '../../model/message.js';
+import type { BulkMessage, Message, NodeId, Reply, Request } from '../../model/message.js';
 import type { Balance } from '../../model/monitor.js';
 import { RESET } from '../calls/engine.js';
 import type { Topology } from '../places/regions.js';
@@ -70,6 +70,8 @@ export interface NetworkPort {
   readonly createTransfers: () => Transfers;
   /** Receives each message that is dropped because its link is cut, in order to retransmit it. */
   readonly cutOff?: (from: NodeId, to: NodeId, message: Message) => void;
+  /** Receives each bulk message that bandwidth delays. */
+  readonly beginsBulk?: (from: NodeId, to: NodeId, message: BulkMessage, bytes: number) => void;
   /** Ends the run if a backlog is too large. */
   readonly guard: (count: number, what: string) => void;
   /** Called for every message while a trace is recorded. */
@@ -370,7 +372,9 @@ export class Network {
   ): boolean {
     this.transfers ??= this.port.createTransfers();
     const inlets = this.transfers.inletsBetween(from, to, link.bandwidth);
-    if (inlets.length === 0 && !(link.order === 'fifo' && this.transfers.isBusy(from, to))) return false;
+    const isBulk = 'bulk' in message;
+    if (inlets.length === 0 && (isBulk || link.order !== 'fifo' || !this.transfers.isBusy(from, to)))
+      return false;
     this.port.trace?.(from, to, message, undefined, 'held');
     const attempt =
       message.kind === 'request' || message.kind === 'reply' ? (message as Reply).id : undefined;
@@ -388,13 +392,15 @@ export class Network {
     };
     count(1);
     const bytes = this.port.bytes(from, to, message);
+    if (isBulk) this.port.beginsBulk?.(from, to, message as BulkMessage, bytes);
     this.transfers.begin({
       from,
       to,
       inlets,
       bytes,
       count: 1,
-      isInOrder: link.order === 'fifo' || attempt === undefined,
+      isInOrder: !isBulk && (link.order === 'fifo' || attempt === undefined),
+      isBulk,
       attempt,
       ended,
     });

@@ -139,6 +139,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
         wire.push({ from: self, to, message: message as RaftMessage });
       },
       broadcast: absent,
+      isSendingBulk: () => false,
       degraded: absent,
       abort: absent,
       emit: absent,

@@ -10,7 +10,7 @@ mutants:
   - name: a lost snapshot is not sent again
     source: Raft §7
     file: models/kit/raft/replication.ts
-    find: state.round - peer.snapshotRound < SNAPSHOT_ROUNDS
+    find: peer.round - peer.snapshotRound < SNAPSHOT_ROUNDS
     replace: SNAPSHOT_ROUNDS > 0
     scenario: test/scenarios/consensus/raft-hunt-progress.yaml
     foundBy: [progress(app) within 2s]

@@ -8,7 +8,7 @@
 import { put, sumOf } from '../../../kernel/collect.js';
 import { drawFrom, hashOf, mix } from '../../../kernel/hash.js';
 import { enqueues, followsSchedule } from '../../../model/extensions.js';
-import type { Message, NodeId, Reply, Request, RequestSpec } from '../../../model/message.js';
+import type { BulkMessage, Message, NodeId, Reply, Request, RequestSpec } from '../../../model/message.js';
 import type { WorldCore } from '../core.js';
 import { compileDraw } from '../draw.js';
 import { carriesData, fetchesFor, type GroupSizes, isStoring, type Sizes, statedSize } from './sizes.js';
@@ -88,6 +88,8 @@ export class Payloads {
       return (message as Request).from === from
         ? this.withValue(to, message as Request, this.requested(from, to, message as Request))
         : message;
+    const { bulk } = message as BulkMessage;
+    if (bulk !== undefined) return withPayload(message, this.bytesIn(bulk.data, this.groupOf(from)));
     const bytes = from === to ? 0 : this.streamed(from, to, message);
     return bytes === payloadOf(message) ? message : withPayload(message, bytes);
   }

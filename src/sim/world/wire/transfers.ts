@@ -1,8 +1,8 @@
 /**
  * Carries messages over limited bandwidth.
  *
- * Each request and each response is a flow of its own, as on a pool of connections or with HTTP/2. The other messages
- * from one node to another, such as those of replication, follow each other on one connection.
+ * Each request, response and bulk message is a flow of its own, as on a pool of connections or with HTTP/2. The other
+ * messages from one node to another, such as those of replication, follow each other on one connection.
  */
 import { put } from '../../../kernel/collect.js';
 import { Fifo } from '../../../kernel/fifo.js';
@@ -28,6 +28,7 @@ export interface Transfer {
   /** The number of copies, each on its own connection. */
   readonly count: number;
   readonly isInOrder: boolean;
+  readonly isBulk?: boolean;
   /** For a request or a response, the id of the attempt. */
   readonly attempt: number | undefined;
   ended(isComplete: boolean): void;
@@ -53,6 +54,7 @@ export class Transfers {
   private readonly links = new Map<string, Channel>();
   private readonly pending = new Map<Transfer, Flow>();
   private readonly connections = new Map<string, Fifo<Flow>>();
+  private readonly bulk = new Set<Transfer>();
   private readonly byAttempt = new Map<number, Transfer>();
 
   constructor(
@@ -80,7 +82,11 @@ export class Transfers {
   /** Whether a message that must stay in order has to wait for an earlier one. */
   isBusy = (from: NodeId, to: NodeId): boolean => this.connections.has(pairOf({ from, to }));
 
+  hasBulk = (from: NodeId, to: NodeId): boolean =>
+    [...this.bulk].some((each) => each.from === from && each.to === to);
+
   begin(transfer: Transfer): void {
+    if (transfer.isBulk) this.bulk.add(transfer);
     const { inlets, bytes, count, isInOrder, attempt } = transfer;
     const flow = put(
       this.pending,
@@ -119,6 +125,7 @@ export class Transfers {
   private end(transfer: Transfer, isComplete: boolean): void {
     this.flows.abort(this.pending.get(transfer)!);
     this.pending.delete(transfer);
+    if (transfer.isBulk) this.bulk.delete(transfer);
     if (transfer.attempt !== undefined) this.byAttempt.delete(transfer.attempt);
     if (transfer.isInOrder) this.proceed(pairOf(transfer));
     transfer.ended(isComplete);
