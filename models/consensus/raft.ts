@@ -21,20 +21,23 @@ import { leaderSelectors } from '../kit/leaders.js';
 import { majorityOf } from '../kit/majority.js';
 import { applyCommitted, isWrite } from '../kit/raft/apply.js';
 import { executes } from '../kit/raft/client.js';
+import { advanceMember, etcdHandlers } from '../kit/raft/etcd.js';
 import { handlers } from '../kit/raft/handlers.js';
 import { writes } from '../kit/raft/monitor/writes.js';
 import { monitor } from '../kit/raft/monitor.js';
-import { params } from '../kit/raft/params.js';
+import { DEFAULTS_LIKE, params } from '../kit/raft/params.js';
 import { respondToReads } from '../kit/raft/reads.js';
 import { start } from '../kit/raft/start.js';
 import { configOf, type State } from '../kit/raft/state.js';
 import { syncLog } from '../kit/raft/storage.js';
 import { admin, assumes, sometimes } from '../kit/raft/testing.js';
+import { handOver } from '../kit/raft/transfer.js';
 import { measures, type Raft, RULES } from '../kit/raft/types.js';
 import { withReplay } from '../kit/replayed-log.js';
 import { withinGroup } from '../kit/rule.js';
 import { heartbeats, leaderDemand } from '../kit/store-demand.js';
 import { withStrandedWrites } from '../kit/stranded-writes.js';
+import { etcdDemand } from './etcd-demand.js';
 import { withMessageCount } from './message-count.js';
 
 const READS = { log: 'log', 'read-index': 'quorum', lease: 'leader', stale: 'any' } as const;
@@ -45,31 +48,48 @@ const store: Model<Raft> = {
   about: 'A key-value store replicated by Raft, with elections, snapshots and membership changes.',
   source: 'Ongaro and Ousterhout 2014 (extended version); Ongaro, dissertation, 2014',
   leavesOut:
-    'Snapshots are sent whole, not in chunks. Learners exist only while they catch up during a membership' +
-    ' change. Only the leader serves reads, except with `reads: stale`. Clients do not register sessions,' +
+    'Snapshots are sent whole, not in chunks. Only the leader serves reads, except with `reads: stale` or' +
+    ' `like`. Unlike etcd, `like: etcd` applies a retried write only once. Clients do not register sessions,' +
     ' and at most 100,000 sessions are kept. If a record in the middle of the log is lost, the node ' +
     'truncates its log there and may vote before the log is repaired. Replication messages and ' +
     'snapshots use no processor time, and applying a write does not occupy a core.',
   operations: OPERATIONS,
   countMax: 1000,
   params,
+  like: DEFAULTS_LIKE,
+  // Every member of etcd accepts any number of requests.
+  appliesWhen: { maxConnections: { like: ['none'] } } as object,
   callees: [],
   primary: 'optional',
   measures,
   rules: RULES,
   traits: [fencedBy('fencing'), electsLeader(true)],
-  checkParams: ({ heartbeat, lease, initialMembers }, _groupsOf, _changesSize, _duration, nodes) => [
+  checkParams: (
+    { heartbeat, lease, initialMembers, like, reads },
+    _groupsOf,
+    _changesSize,
+    _duration,
+    nodes,
+  ) => [
     withinGroup('initialMembers', initialMembers, nodes, 'the number of nodes'),
     heartbeat >= lease && { param: 'heartbeat', problem: 'a time shorter than the parameter "lease"' },
+    like !== 'none' &&
+      reads === 'lease' && { param: 'reads', problem: 'read-index or stale, because etcd has no read lease' },
   ],
   demand: {
-    request: ({ reads }, load) =>
-      leaderDemand(load, { acks: majorityOf(load.nodes) - 1, reads: READS[reads] }),
+    request: ({ reads, like }, load) =>
+      like !== 'none'
+        ? etcdDemand(load, READS[reads])
+        : leaderDemand(load, { acks: majorityOf(load.nodes) - 1, reads: READS[reads] }),
     perSecond: ({ heartbeat }) => heartbeats(heartbeat),
   },
   init: (_durable, ctx) => start(ctx),
-  after: syncLog,
-  on: handlers,
+  after(state, ctx) {
+    if (state.etcd !== undefined) advanceMember(state, state.etcd, ctx);
+    syncLog(state, ctx);
+  },
+  on: { ...handlers, ...etcdHandlers },
+  shutDown: (state, ctx) => !state.etcd?.waiting.size && handOver(state, ctx),
   bytes,
   selectors: leaderSelectors(({ term }: State) => term),
   entries: machineEntries,
@@ -91,7 +111,8 @@ const replicated = withReplay(store, {
   inherited: ({ role, noopIndex }) => (role === 'leader' ? noopIndex - 1 : undefined),
   applied: ({ lastApplied }) => lastApplied,
   isWrite,
-  isReplica: (state) => configOf(state).voters.includes(state.id),
+  isReplica: (state) =>
+    configOf(state).voters.includes(state.id) || configOf(state).learners?.includes(state.id) === true,
 });
 
 const withoutEngine = withCapacity(

@@ -30,6 +30,7 @@ export const locks: Model<Locks> = {
   leavesOut:
     'Requests use no processor time. There are no shared or reentrant locks, and Redlock does not extend a lock. ' +
     'Renewals are committed to the log, whereas etcd and ZooKeeper handle them in the memory of the leader. ' +
+    'A real etcd leader that wakes from a pause may revoke leases that its successor has renewed. ' +
     'Followers redirect requests instead of forwarding them, and Raft stands in for the protocol of ZooKeeper.',
   operations: OPERATIONS,
   countMax: 100,
@@ -50,10 +51,14 @@ export const locks: Model<Locks> = {
   },
   init: start,
   after: ({ log }) => log?.flush(),
+  shutDown: ({ log }) => !(log instanceof ReplicatedLog) || log.handOver(),
   on: {
     ...logHandlers(({ log }: State) => log!),
     request({ log, leader, independent }, request, ctx) {
-      if (!isFromLockClient(request, independent !== undefined))
+      if (request.f === 'transfer' && leader !== undefined && log instanceof ReplicatedLog) {
+        log.handOver();
+        ctx.ok(request, null);
+      } else if (!isFromLockClient(request, independent !== undefined))
         ctx.fail(request, 'locks are taken with the step "with lock"', { kind: 'permanent' });
       else if (log !== undefined && leader === undefined) ctx.redirect(request, log.leader);
       else (leader ?? independent)!.request(request);

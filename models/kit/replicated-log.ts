@@ -23,6 +23,7 @@ import { appendCommand, replicate, sendAppend } from './raft/replication.js';
 import { start } from './raft/start.js';
 import type { State } from './raft/state.js';
 import { syncLog } from './raft/storage.js';
+import { handOver } from './raft/transfer.js';
 import type { Ctx } from './raft/types.js';
 
 export const logParams = {
@@ -51,6 +52,7 @@ export interface StateMachine<Command, Saved> {
 type Host = Pick<
   Context<ModelTypes & { messages: LogMessage }>,
   | 'self'
+  | 'name'
   | 'disk'
   | 'send'
   | 'isSendingBulk'
@@ -126,6 +128,11 @@ export class ReplicatedLog<Command, Saved = unknown> {
     if (this.raft.role === 'follower') campaign(this.raft, true, this.ctx);
   }
 
+  /** Transfers the leadership, if this node has it. Returns whether it has a successor, or needs none. */
+  handOver(): boolean {
+    return handOver(this.raft, this.ctx);
+  }
+
   receive(message: Received<LogMessage>): void {
     handlers[message.kind](this.raft, message as never, this.ctx);
   }
@@ -179,6 +186,7 @@ function raftContext(host: Host, members: readonly NodeId[]): Ctx {
     members,
     disk: host.disk,
     params: {
+      like: 'none',
       electionTimeout,
       heartbeat,
       lease: 2 * heartbeat,
@@ -188,10 +196,11 @@ function raftContext(host: Host, members: readonly NodeId[]): Ctx {
       snapshotEvery: 0,
       initialMembers: 0,
     },
-    send: host.send.bind(host),
+    name: host.name.bind(host),
+    send: host.send.bind(host) as Ctx['send'],
     isSendingBulk: host.isSendingBulk.bind(host),
-    setTimer: host.setTimer.bind(host),
-    cancelTimer: host.cancelTimer.bind(host),
+    setTimer: host.setTimer.bind(host) as Ctx['setTimer'],
+    cancelTimer: host.cancelTimer.bind(host) as Ctx['cancelTimer'],
     monotonicClock: host.monotonicClock.bind(host),
     wallClock: host.wallClock.bind(host),
     count: host.count.bind(host),

@@ -22,7 +22,8 @@ interface Parts {
 }
 
 const PHRASES: Readonly<Record<string, (parts: Parts) => string>> = {
-  crash: ({ subject, verb }) => `${subject} ${verb('crashes', 'crash')}`,
+  crash: ({ subject, verb, option }) =>
+    `${subject} ${option('graceful') ? verb('stops', 'stop') : verb('crashes', 'crash')}`,
   restart: ({ subject, verb }) => `${subject} ${verb('restarts', 'restart')}`,
   pause: ({ subject, verb }) => `${subject} ${verb('is', 'are')} paused`,
   partition: ({ subject, verb }) => `${subject} ${verb('is', 'are')} partitioned`,

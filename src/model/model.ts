@@ -344,6 +344,11 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   /** Hooks that run before and after each handler and each step of a process, for example to sync writes. */
   readonly before?: (state: T['state'], ctx: Context<T>) => void;
   readonly after?: (state: T['state'], ctx: Context<T>) => void;
+  /**
+   * Prepares a graceful stop, for the fault `crash` with `graceful: true`. It is called repeatedly until it returns true,
+   * and the process then exits.
+   */
+  readonly shutDown?: (state: T['state'], ctx: Context<T>) => boolean;
   /** Size of a message in bytes, for links with limited bandwidth; default 256. */
   readonly bytes?: (message: MessagesOf<T>, params: ParamsOf<T['params']>) => number;
   /** The bytes of data in a request to this model, or in its response. They are added to the size of the message. */

@@ -24,6 +24,8 @@ type KindSpec =
   | {
       readonly kind: 'duration';
       readonly default: string;
+      /** Derives the default, in ns, from the group's other parameters. If the result is `undefined`, `default` applies. */
+      readonly derive?: (own: Values) => number | undefined;
       readonly unlimited?: boolean;
       readonly doc: string;
     }

@@ -3,7 +3,20 @@ import type { Product } from '../../../src/plugin.js';
 
 export const products: readonly Product[] = [
   {
-    names: ['etcd', 'consul'],
+    names: ['etcd'],
+    model: 'consensus/raft',
+    about:
+      'A key-value store replicated by Raft, with the measured behaviour of etcd. For graceful stops, learners and the replacement of a member, see docs/how-to/raft-and-etcd.md.',
+    approximation:
+      'The model has no watches or multi-key transactions. For locks and leases, use coordination/locks.',
+    snippet: `db:
+  model: consensus/raft
+  count: 3
+  params:
+    like: etcd@3.5`,
+  },
+  {
+    names: ['consul'],
     model: 'consensus/raft',
     about:
       'A key-value store replicated by Raft, with linearizable reads. The timeouts are the defaults of etcd.',

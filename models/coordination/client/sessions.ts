@@ -119,7 +119,7 @@ export class SessionClient implements LockClient {
       'renew',
       undefined,
       session.id,
-      Math.min(params.timeout, renewalOf(params)),
+      params.renewTimeout || Math.min(params.timeout, renewalOf(params)),
     );
     if (isConfirmed(result)) session.renewedAt = sentAt;
     else if (isNegative(result)) this.forget(session);

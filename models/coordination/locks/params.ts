@@ -37,6 +37,10 @@ const definitions = {
     'A session expires, with all its locks, if it is not renewed for this long. With `replication: independent`, each lock expires this long after it was taken',
   ),
   renewEvery: duration('0s', 'Interval between the renewals of a lease. With 0s, it is a third of the lease'),
+  renewTimeout: duration(
+    '0s',
+    'Time for which a silent leader holds up a renewal, and all later ones of that client. With 0s, it is the shorter of `timeout` and the interval between renewals',
+  ),
   expiryCheck: duration('100ms', 'Interval at which the leader looks for expired sessions'),
   failoverGrace: duration(
     '0s',
@@ -82,6 +86,7 @@ export const params = withChanges(definitions, {
   replication: change.to('raft', 'safety'),
   lease: FAILURE_TIMEOUT_CHANGES,
   renewEvery: change.less('errors'),
+  renewTimeout: change.less(['errors', 'faults']),
   onLoss: change.to('stop', 'safety'),
   releaseOnShutdown: change.to(true, 'latency'),
   timeout: [change.more('errors'), change.less('faults', IF_STATED)],
@@ -104,6 +109,7 @@ export const DEFAULTS_LIKE = {
     heartbeat: '100ms',
     expiryCheck: '500ms',
     failoverGrace: '1s',
+    renewTimeout: '7s',
     preVote: false,
     onLoss: 'continue',
     defect: 'grants-expired-waiters',
@@ -123,6 +129,7 @@ const SESSIONS = { ...RAFT, ...LOCKS } as const;
 
 export const appliesWhen = {
   renewEvery: SESSIONS,
+  renewTimeout: SESSIONS,
   expiryCheck: SESSIONS,
   failoverGrace: SESSIONS,
   onLoss: LOCKS,

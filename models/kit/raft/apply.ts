@@ -2,29 +2,37 @@
 import { reportWrite } from '../fencing.js';
 import { applyAndReport, type NoOutcome, type Outcome, respondWithOutcome } from '../key-value.js';
 import { type Replay, replayUpTo } from '../replay.js';
-import { entryAt, termAt } from './log.js';
-import type { Config, Snapshot } from './messages.js';
-import type { State } from './state.js';
-import { storeSnapshot } from './storage.js';
+import { compact, entryAt, termAt } from './log.js';
+import type { Config, Proposal, Snapshot } from './messages.js';
+import type { EtcdState, State } from './state.js';
+import { isBlocked, storeSnapshot } from './storage.js';
 import type { Ctx } from './types.js';
+
+/** The entries before a snapshot that etcd keeps in memory for slow followers. */
+const RETAINED_ENTRIES = 5000;
 
 /** Applies entries that are committed and not applied yet. */
 export function applyCommitted(state: State, ctx: Ctx): void {
-  const last = state.replay === undefined ? state.commitIndex : lastReplayed(state, state.replay, ctx);
+  if (isBlocked(state)) return;
+  const { etcd } = state;
+  const ready = state.replay === undefined ? state.commitIndex : lastReplayed(state, state.replay, ctx);
+  const last = etcd === undefined ? ready : Math.min(ready, state.durableIndex);
   while (state.lastApplied < last) {
     const entry = entryAt(state.log, state.lastApplied + 1);
     if (entry === undefined) break;
     state.lastApplied += 1;
     if (entry.command.kind !== 'operation') continue;
     // Skip a read if it raises no fencing token and no client of this node waits for the result.
-    if (entry.command.f === 'read' && !entry.command.isFenced && state.pending.length === 0) continue;
+    if (entry.command.f === 'read' && !entry.command.isFenced && state.pending.length === 0 && !etcd)
+      continue;
     const { outcome, left } = applyAndReport(state.machine, entry.command);
     // Only the leader reports the new version, because it applies each entry before any follower does.
-    // With replay times, a new leader can be behind its followers.
-    const reports = state.role === 'leader' || state.replay !== undefined;
+    // With replay times, or in etcd, a leader can be behind its followers.
+    const reports = state.role === 'leader' || state.replay !== undefined || etcd !== undefined;
     if (left !== undefined && reports) ctx.version(entry.command.key, left, [entry.index]);
     if (left !== undefined) reportWrite(entry.command, entry.term, entry.index, ctx);
     if (state.pending.length > 0) respondToPending(state, entry.index, outcome, ctx);
+    if (etcd !== undefined) respondToWaiting(etcd, entry.command as Proposal, outcome, ctx);
   }
   const every = ctx.params.snapshotEvery;
   if (every > 0 && state.lastApplied - state.snapshot.index >= every) takeSnapshot(state, ctx);
@@ -48,6 +56,17 @@ export function isWrite({ log }: State, index: number): boolean {
 
 function respondToPending(state: State, index: number, outcome: Outcome | NoOutcome, ctx: Ctx): void {
   if (state.pending.first!.index === index) respondWithOutcome(state.pending.shift()!.request, outcome, ctx);
+}
+
+function respondToWaiting(
+  etcd: EtcdState,
+  { attempt }: Proposal,
+  outcome: Outcome | NoOutcome,
+  ctx: Ctx,
+): void {
+  const waiting = etcd.waiting.get(attempt);
+  etcd.waiting.delete(attempt);
+  if (waiting !== undefined) respondWithOutcome(waiting.request, outcome, ctx);
 }
 
 /**
@@ -74,9 +93,19 @@ export function takeSnapshot(state: State, ctx: Ctx): void {
     sessions: [...state.machine.sessions],
     fences: [...state.machine.fences],
   };
+  if (state.etcd !== undefined) retainApplied(state, state.etcd);
   storeSnapshot(state, snapshot, ctx);
   ctx.count('snapshots-taken');
   ctx.sometimes('a snapshot is taken');
+}
+
+function retainApplied({ log, lastApplied }: State, etcd: EtcdState): void {
+  etcd.retained ??= { ...log, entries: [] };
+  const { retained } = etcd;
+  for (let index = log.snapshotIndex + 1; index <= lastApplied; index++)
+    retained.entries.push(entryAt(log, index)!);
+  const dropped = entryAt(retained, lastApplied - RETAINED_ENTRIES);
+  if (dropped !== undefined) compact(retained, dropped.index, dropped.term);
 }
 
 /** Replaces the state by a snapshot. */
@@ -90,6 +119,7 @@ export function restore(state: State, snapshot: Snapshot): void {
   for (const [lock, token] of snapshot.fences ?? []) fences.set(lock, token);
   state.commitIndex = snapshot.index;
   state.lastApplied = snapshot.index;
+  if (state.etcd !== undefined) state.etcd.retained = undefined;
 }
 
 /** Returns the cluster configuration that applies at log index `index`. */

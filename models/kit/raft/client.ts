@@ -3,11 +3,12 @@
 import type { Request } from '../../../src/model/index.js';
 import { isFenced } from '../fencing.js';
 import { newOperationOf } from '../key-value.js';
+import { serveAsMember } from './etcd.js';
 import { lastIndex } from './log.js';
-import { onChangeMembership } from './membership.js';
+import { isMembershipRequest, onChangeMembership } from './membership.js';
 import { readAsLeader, readStale } from './reads.js';
 import { appendCommand, replicate } from './replication.js';
-import type { State } from './state.js';
+import { configOf, type State } from './state.js';
 import { holdBack, onTransfer } from './transfer.js';
 import type { Ctx } from './types.js';
 
@@ -16,11 +17,15 @@ export function onRequest(state: State, request: Request, ctx: Ctx): void {
     readStale(state, request, ctx);
     return;
   }
+  if (servesAsMember(state, request)) {
+    serveAsMember(state, request, readsOf(request, ctx) === 'log', ctx);
+    return;
+  }
   if (state.role !== 'leader') {
     ctx.redirect(request, state.leader);
     return;
   }
-  if (request.f === 'change-membership') onChangeMembership(state, request, ctx);
+  if (isMembershipRequest(request)) onChangeMembership(state, request, ctx);
   else if (request.f === 'transfer') onTransfer(state, request, ctx);
   else if (state.transfer !== undefined) holdBack(state.transfer, request, ctx);
   else if (readsOf(request, ctx) !== 'log') readAsLeader(state, request, ctx);
@@ -28,10 +33,20 @@ export function onRequest(state: State, request: Request, ctx: Ctx): void {
 }
 
 /** Whether this node executes the request as a read or write. Redirects and administrative requests cost nothing. */
-export const executes = ({ role }: State, request: Request, ctx: Ctx): boolean =>
-  role === 'leader'
-    ? request.f !== 'change-membership' && request.f !== 'transfer'
-    : readsOf(request, ctx) === 'stale';
+export const executes = (state: State, request: Request, ctx: Ctx): boolean =>
+  state.role === 'leader'
+    ? !isAdministrative(request)
+    : readsOf(request, ctx) === 'stale' ||
+      (servesAsMember(state, request) && readsOf(request, ctx) !== 'log');
+
+const isAdministrative = (request: Request): boolean =>
+  request.f === 'transfer' || isMembershipRequest(request);
+
+/** Every voter of etcd serves clients. */
+const servesAsMember = (state: State, request: Request): boolean =>
+  state.etcd !== undefined &&
+  !isAdministrative(request) &&
+  (state.role === 'leader' || configOf(state).voters.includes(state.id));
 
 /** How the request is served. Writes, and reads whose fencing token is checked, always go through the log. */
 const readsOf = (request: Request, { params }: Ctx) =>

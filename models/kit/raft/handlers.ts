@@ -12,10 +12,11 @@ import {
 } from './election.js';
 import { onAppend, onInstallSnapshot } from './follower.js';
 import { countOwnEntries, onAppendReply, onHeartbeatTimer } from './leader.js';
+import type { RaftMessage } from './messages.js';
 import { logSynced } from './storage.js';
 import type { Raft } from './types.js';
 
-export const handlers: Handlers<Raft> = {
+export const handlers: Pick<Handlers<Raft>, RaftMessage['kind']> = {
   append: onAppend,
   appendReply: onAppendReply,
   synced: (state, { writes }, ctx) => {

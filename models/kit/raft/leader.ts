@@ -6,7 +6,15 @@ import { lastIndex, termAt } from './log.js';
 import { advanceChange, onCommitted } from './membership.js';
 import type { AppendReply, RaftMessage } from './messages.js';
 import { respondToReads } from './reads.js';
-import { advancePeer, appendCommand, backUp, isStaleRefusal, sendAppend, trackPeers } from './replication.js';
+import {
+  advancePeer,
+  announceCommit,
+  appendCommand,
+  backUp,
+  isStaleRefusal,
+  sendAppend,
+  trackPeers,
+} from './replication.js';
 import { becomeFollower, observeTerm } from './role.js';
 import { beginRound, confirmRounds, hasLostQuorum } from './rounds.js';
 import { quorumMatch, type State } from './state.js';
@@ -65,6 +73,7 @@ export function onAppendReply(state: State, reply: Received<AppendReply>, ctx: C
   if (state.role !== 'leader' || reply.term !== state.term) return;
   const peer = state.peers.get(reply.from);
   if (peer === undefined) return;
+  state.etcd?.repliedAt.set(peer.id, ctx.monotonicClock());
   if (reply.round > peer.round) {
     peer.round = reply.round;
     if (reply.round > state.confirmedRound && confirmRounds(state)) respondToReads(state, ctx);
@@ -94,6 +103,7 @@ function advanceCommit(state: State, ctx: Ctx): void {
   noteEarlierTerm(state, agreed, ctx);
   if (termAt(state.log, agreed) !== state.term) return; // §5.4.2: only entries of the current term are committed by counting replicas
   state.commitIndex = agreed;
+  if (state.etcd !== undefined) announceCommit(state, ctx);
   applyCommitted(state, ctx);
   respondToReads(state, ctx);
   onCommitted(state, ctx);

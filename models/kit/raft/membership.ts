@@ -1,27 +1,36 @@
 /**
- * Membership changes by joint consensus (§6), requested with `change-membership` and the list of members.
+ * Membership changes by joint consensus (§6), requested with `change-membership` and the list of voters. The requests
+ * `add-learner`, `add-voter` and `remove-member` list only the servers that change.
  *
  * New servers first catch up as non-voters. The leader then appends the joint configuration C_old,new. Once that is
  * committed, it appends the new configuration C_new. A configuration applies as soon as it is in the log. A leader that
  * is not part of C_new steps down when C_new is committed.
  */
 import type { Json, NodeId, Request } from '../../../src/model/index.js';
+import { majorityOf } from '../majority.js';
 import { lastIndex } from './log.js';
 import type { Config } from './messages.js';
 import { appendCommand, replicate, sendAppend, sendHeartbeats, trackPeers } from './replication.js';
 import { becomeFollower } from './role.js';
-import { configOf, matchOf, type State } from './state.js';
+import { type Change, configOf, matchOf, type State } from './state.js';
 import type { Ctx } from './types.js';
 
-/** Handles the admin request `change-membership`, which lists the new members by id or by name, such as `db/4`. */
+type Members = Pick<Change, 'voters' | 'learners'>;
+
+export const isMembershipRequest = ({ f }: Request): boolean =>
+  f === 'change-membership' || f === 'add-learner' || f === 'add-voter' || f === 'remove-member';
+
+/** Handles a membership request, which lists servers by id or by name, such as `db/4`. */
 export function onChangeMembership(state: State, request: Request, ctx: Ctx): void {
   const config = configOf(state);
-  const voters = membersNamed(request.value ?? null, ctx);
-  if (voters === undefined || voters.length === 0) {
+  const named = membersNamed(request.value ?? null, ctx) ?? [];
+  const wanted = membersAfter(request.f, named, config);
+  const { voters, learners } = wanted;
+  if (named.length === 0 || voters.length === 0) {
     ctx.fail(request, 'members must be a non-empty list of nodes of this group');
     return;
   }
-  if (state.change !== undefined && isSameSet(state.change.voters, voters)) {
+  if (state.change !== undefined && hasMembers(state.change, wanted)) {
     state.change.request = request; // a retry
     return;
   }
@@ -29,19 +38,47 @@ export function onChangeMembership(state: State, request: Request, ctx: Ctx): vo
     ctx.fail(request, 'another membership change is under way');
     return;
   }
-  if (isSameSet(config.voters, voters)) {
+  if (hasMembers(config, wanted)) {
     ctx.ok(request, voters);
     return;
   }
+  if (state.etcd !== undefined && risksQuorum(state, wanted, ctx)) {
+    ctx.fail(request, 'unhealthy cluster');
+    return;
+  }
+  // etcd waits only for a learner. Any other new voter counts towards the quorum at once.
+  const joining = without(voters, config.voters).filter((id) => !state.etcd || config.learners?.includes(id));
   state.change = {
     request,
     voters,
+    learners,
+    awaited: request.f === 'change-membership' ? voters : joining,
     deadline: ctx.monotonicClock() + ctx.params.catchUpTimeout,
     logged: false,
   };
   trackPeers(state, voters, ctx);
   for (const peer of state.peers.all) if (peer.match === 0) sendAppend(state, peer, ctx);
   advanceChange(state, ctx);
+}
+
+function membersAfter(f: string, named: readonly NodeId[], { voters, learners = [] }: Config): Members {
+  const others = without(learners, named);
+  if (f === 'add-learner') return { voters, learners: [...others, ...without(named, voters)] };
+  if (f === 'add-voter') return { voters: [...voters, ...without(named, voters)], learners: others };
+  return { voters: f === 'remove-member' ? without(voters, named) : named, learners: others };
+}
+
+/** etcd adds a member only if all voters respond, and removes a responding voter only if a quorum of the rest responds. */
+function risksQuorum(state: State, wanted: Members, ctx: Ctx): boolean {
+  const { voters, learners = [] } = configOf(state);
+  const since = ctx.monotonicClock() - ctx.params.lease;
+  const responds = (id: NodeId) => id === state.id || (state.etcd!.repliedAt.get(id) ?? -Infinity) > since;
+  const added = without([...wanted.voters, ...wanted.learners], [...voters, ...learners]);
+  if (added.length > 0) return !voters.every(responds);
+  return (
+    without(voters, wanted.voters).some(responds) &&
+    wanted.voters.filter(responds).length < majorityOf(wanted.voters.length)
+  );
 }
 
 /** Appends the joint configuration once the new servers have caught up. Called whenever a follower has made progress. */
@@ -55,7 +92,7 @@ export function advanceChange(state: State, ctx: Ctx): void {
     return;
   }
   if (state.commitIndex < state.noopIndex) return; // the leader must first commit an entry of its own term
-  for (const voter of change.voters) if (!hasCaughtUp(state, voter, ctx)) return;
+  for (const voter of change.awaited) if (!hasCaughtUp(state, voter, ctx)) return;
   change.logged = true;
   ctx.sometimes('a membership change is joint');
   // From here on, each decision needs a majority of the old voters and a majority of the new voters (§6).
@@ -90,13 +127,23 @@ export function onCommitted(state: State, ctx: Ctx): void {
 }
 
 function appendConfig(state: State, config: Config, ctx: Ctx): void {
-  appendCommand(state, { kind: 'config', config }, ctx);
+  const { learners = [] } = state.change ?? configOf(state);
+  appendCommand(
+    state,
+    { kind: 'config', config: learners.length > 0 ? { ...config, learners } : config },
+    ctx,
+  );
   trackPeers(state, [], ctx);
   replicate(state, ctx);
 }
 
 export const isSameSet = (a: readonly NodeId[], b: readonly NodeId[]): boolean =>
   a.length === b.length && a.every((id) => b.includes(id));
+
+const hasMembers = ({ voters, learners = [] }: Config | Change, wanted: Members): boolean =>
+  isSameSet(voters, wanted.voters) && isSameSet(learners, wanted.learners);
+
+const without = (all: readonly NodeId[], some: readonly NodeId[]) => all.filter((id) => !some.includes(id));
 
 /** Resolves a list of node ids or names to members of the group. Returns `undefined` if the list is invalid. */
 function membersNamed(value: Json, ctx: Ctx): readonly NodeId[] | undefined {

@@ -11,7 +11,12 @@ import type { Operation, Session } from '../key-value.js';
 export interface Config {
   readonly voters: readonly NodeId[];
   readonly outgoing: readonly NodeId[];
+  /** The members that receive the log, but do not vote (dissertation §4.2.1). */
+  readonly learners?: readonly NodeId[];
 }
+
+/** An operation of etcd. The member that received request number `attempt` responds when it applies the operation. */
+export type Proposal = Operation & { readonly attempt: number };
 
 /** The command of a log entry. */
 export type Command =
@@ -114,3 +119,17 @@ export type RaftMessage =
   /** The leader's heartbeat timer. */
   | { readonly kind: 'heartbeat' }
   | Synced;
+
+/** The further messages of `like: etcd`. */
+export type EtcdMessage =
+  /** A write that a follower forwards. `name` selects its service time. */
+  | { readonly kind: 'propose'; readonly proposal: Proposal; readonly name: string }
+  /** The leader has spent the service time of a forwarded write. */
+  | { readonly kind: 'proposalServed'; readonly proposal: Proposal }
+  /** The follower no longer retransmits this write. */
+  | { readonly kind: 'proposalExpired'; readonly attempt: number }
+  | { readonly kind: 'readIndex'; readonly batch: number }
+  | { readonly kind: 'readIndexReply'; readonly batch: number; readonly index: number }
+  /** The timer of a waiting request. */
+  | { readonly kind: 'overdue'; readonly attempt: number; readonly waited: number }
+  | { readonly kind: 'leaderChanged' };

@@ -1,19 +1,53 @@
 /** Parameters of Raft. */
 
-import { change, count, duration, flag, orNone, withChanges } from '../../../src/model/index.js';
+import {
+  change,
+  count,
+  type Draw,
+  duration,
+  flag,
+  MILLISECOND,
+  orNone,
+  withChanges,
+} from '../../../src/model/index.js';
 import { fencing } from '../fencing.js';
 import { FAILURE_TIMEOUT_CHANGES, HEARTBEAT_CHANGES, IF_STATED, noChanges, shared } from '../params.js';
 
+const ETCD = {
+  electionTimeout: 'uniform(1s, 2s)',
+  heartbeat: '100ms',
+  reads: 'read-index',
+  snapshotEvery: 100_000,
+};
+
+export const DEFAULTS_LIKE = { 'etcd@3.5': ETCD, 'etcd@3.4': { ...ETCD, preVote: false } };
+
+const LEASE_MS = 150;
+
+/** Election timeouts are usually drawn from T to 2T, so two thirds of their median is the shortest one. */
+const derivedLease = ({ like, heartbeat, electionTimeout }: Readonly<Record<string, unknown>>) =>
+  like !== 'none' || (heartbeat as number) >= LEASE_MS * MILLISECOND
+    ? Math.floor(((electionTimeout as Draw)() * 2) / 3)
+    : undefined;
+
 const definitions = {
+  like: shared.like(
+    ['none', 'etcd@3.5', 'etcd@3.4'],
+    'none',
+    'An etcd member sends and applies nothing while it syncs its disk. Followers serve reads, and forward writes instead of redirecting them. See docs/how-to/raft-and-etcd.md',
+  ),
   electionTimeout: shared.electionTimeout(
     'uniform(150ms, 300ms)',
     'Each node draws a new random timeout for every election (Raft paper §5.2)',
   ),
   heartbeat: shared.heartbeat('50ms', 'The leader sends heartbeats to all followers'),
-  lease: shared.lease(
-    '150ms',
-    'After a message from the leader, a node refuses to vote for this long, which makes lease reads safe. The lease must not exceed the shortest election timeout (Raft dissertation §4.2.3, §6.4.1)',
-  ),
+  lease: {
+    ...shared.lease(
+      `${LEASE_MS}ms`,
+      'After a message from the leader, a node refuses to vote for this long, which makes lease reads safe. The lease must not exceed the shortest election timeout (Raft dissertation §4.2.3, §6.4.1). With `like`, or with a heartbeat of 150ms or more, the default is two thirds of the median election timeout',
+    ),
+    derive: derivedLease,
+  },
   driftBound: shared.driftBound('1%', 'The leader shortens its lease to allow for this much drift'),
   preVote: flag(
     true,
@@ -33,7 +67,7 @@ const definitions = {
   ),
   initialMembers: shared.initialMembers(
     0,
-    'The remaining nodes are spares, which a membership change can add later. With 0, all nodes are members',
+    'The remaining nodes are spares, which the requests `add-learner`, `add-voter` and `change-membership` can add later. With 0, all nodes are members',
   ),
   catchUpTimeout: duration(
     '5s',

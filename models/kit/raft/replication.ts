@@ -8,11 +8,11 @@
  */
 import type { NodeId, Received } from '../../../src/model/index.js';
 import { forgetPending } from './apply.js';
-import { entriesFrom, entryAt, firstOfTerm, lastIndex, lastOfTerm, termAt } from './log.js';
+import { entriesFrom, entryAt, firstOfTerm, type Log, lastIndex, lastOfTerm, termAt } from './log.js';
 import type { Append, AppendReply, Command, Config, Entry, InstallSnapshot } from './messages.js';
 import { becomeFollower, resetElectionTimer } from './role.js';
 import { configOf, type Peer, type State } from './state.js';
-import { sendDurably, storeEntry, truncateFrom } from './storage.js';
+import { sendAsLeader, sendDurably, storeEntry, truncateFrom } from './storage.js';
 import type { Ctx } from './types.js';
 
 /** A snapshot counts as lost if the follower acknowledges a heartbeat this many rounds after it, but not the snapshot. */
@@ -37,14 +37,14 @@ export function replicate(state: State, ctx: Ctx): void {
     if (peer.next - peer.match > window) continue;
     // Followers that keep up need the same entries, so they share one message.
     if (message === undefined || message.prevIndex !== peer.next - 1) {
-      if (peer.next <= state.log.snapshotIndex) {
+      if (peer.next <= logWith(state, peer.next).snapshotIndex) {
         sendSnapshot(state, peer, ctx);
         continue;
       }
       message = appendFor(state, peer.next, ctx.params.maxBatch);
     }
     peer.next += message.entries.length;
-    ctx.send(peer.id, message);
+    sendAsLeader(state, peer.id, message, ctx);
   }
 }
 
@@ -58,28 +58,43 @@ export function sendAppend(state: State, peer: Peer, ctx: Ctx): void {
   if (peer.snapshotRound > 0) {
     if (ctx.isSendingBulk(peer.id)) peer.snapshotRound = state.round;
     if (peer.round - peer.snapshotRound < SNAPSHOT_ROUNDS) {
-      ctx.send(peer.id, emptyHeartbeat(state));
+      sendAsLeader(state, peer.id, emptyHeartbeat(state), ctx);
       return;
     }
     peer.snapshotRound = 0;
   }
-  if (peer.next <= state.log.snapshotIndex) {
+  if (peer.next <= logWith(state, peer.next).snapshotIndex) {
     sendSnapshot(state, peer, ctx);
     return;
   }
-  // A probe only compares the logs; entries follow when it succeeds.
-  const message = appendFor(state, peer.next, peer.probing ? 0 : ctx.params.maxBatch);
+  // A probe only compares the logs; entries follow when it succeeds. The heartbeats of etcd add none to a full pipeline.
+  const { maxBatch, pipeline } = ctx.params;
+  const isFull = state.etcd !== undefined && peer.match > 0 && peer.next - peer.match > maxBatch * pipeline;
+  const message = appendFor(state, peer.next, peer.probing || isFull ? 0 : maxBatch);
   peer.next += message.entries.length;
-  ctx.send(peer.id, message);
+  sendAsLeader(state, peer.id, message, ctx);
+}
+
+/** Sends the commit index to the followers that keep up, instead of waiting for the next entry or heartbeat. */
+export function announceCommit(state: State, ctx: Ctx): void {
+  for (const peer of state.peers.all)
+    if (!peer.probing && peer.next > lastIndex(state.log)) sendAppend(state, peer, ctx);
+}
+
+/** The part of the log from which the entry at `next` would be sent. */
+function logWith({ log, etcd }: State, next: number): Log {
+  const retained = next > log.snapshotIndex ? undefined : etcd?.retained;
+  return retained ?? log;
 }
 
 function appendFor(state: State, next: number, max: number): Received<Append> {
+  const log = logWith(state, next);
   return {
     kind: 'append',
     term: state.term,
     prevIndex: next - 1,
-    prevTerm: termAt(state.log, next - 1),
-    entries: entriesFrom(state.log, next, max),
+    prevTerm: termAt(log, next - 1),
+    entries: entriesFrom(log, next, max),
     commit: state.commitIndex,
     round: state.round,
     from: state.id,
@@ -223,13 +238,16 @@ export function backUp(state: State, peer: Peer, refusal: AppendReply): void {
 export const isStaleRefusal = (peer: Peer, refusal: AppendReply): boolean =>
   peer.snapshotRound > 0 || refusal.index <= peer.match || refusal.index >= peer.next;
 
-/** Updates the leader's list of peers, so that it contains exactly the other voters and the given learners. */
+/** Updates the leader's list of peers, so that it contains exactly the other members and the given learners. */
 export function trackPeers(state: State, learners: readonly NodeId[], ctx: Ctx): void {
   const config: Config = configOf(state);
   for (const id of ctx.members) {
     const wanted =
       id !== state.id &&
-      (config.voters.includes(id) || config.outgoing.includes(id) || learners.includes(id));
+      (config.voters.includes(id) ||
+        config.outgoing.includes(id) ||
+        config.learners?.includes(id) ||
+        learners.includes(id));
     if (!wanted) state.peers.delete(id);
     else if (!state.peers.has(id)) {
       const next = lastIndex(state.log) + 1;

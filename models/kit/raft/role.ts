@@ -60,6 +60,7 @@ function resign(state: State, later: boolean, ctx: Ctx): void {
   const { change, transfer } = state;
   for (const read of state.reads) ctx.redirect(read.request, state.leader);
   state.reads.length = 0;
+  state.etcd?.unconfirmed.splice(0);
   // Release the connections of pending requests. If this node is removed from the cluster, it never responds to them.
   for (let left = limitsConnections(ctx) ? state.pending.length : 0; left > 0; left--) {
     const waiting = state.pending.shift()!;
@@ -74,8 +75,8 @@ function resign(state: State, later: boolean, ctx: Ctx): void {
   if (transfer !== undefined) {
     if (later && transfer.sent) {
       ctx.sometimes('leadership is transferred');
-      ctx.ok(transfer.request, transfer.target);
-    } else ctx.unknown(transfer.request, 'the leader lost its quorum');
+      if (transfer.request) ctx.ok(transfer.request, transfer.target);
+    } else if (transfer.request) ctx.unknown(transfer.request, 'the leader lost its quorum');
     for (const request of transfer.held) ctx.redirect(request, transfer.target);
     state.transfer = undefined;
   }

@@ -14,7 +14,7 @@ import { ByNode } from './by-node.js';
 import { lastIndex } from './log.js';
 import type { Snapshot } from './messages.js';
 import { resetElectionTimer } from './role.js';
-import type { State } from './state.js';
+import type { EtcdState, State } from './state.js';
 import { dropUnusable, load, type Stored, syncLog } from './storage.js';
 import type { Ctx } from './types.js';
 
@@ -52,6 +52,7 @@ const fresh = (stored: Stored, snapshot: Snapshot, ctx: Ctx): State => ({
   lease: ctx.params.lease,
   electionTimeout: ctx.params.electionTimeout(),
   preVote: ctx.params.preVote,
+  etcd: ctx.params.like === 'none' ? undefined : freshEtcd(),
   term: stored.term,
   votedFor: stored.votedFor,
   log: stored.log,
@@ -92,4 +93,15 @@ const fresh = (stored: Stored, snapshot: Snapshot, ctx: Ctx): State => ({
   diskFirst: stored.diskFirst,
   snapshotWrite: 0,
   outbox: new Fifo(),
+});
+
+const freshEtcd = (): EtcdState => ({
+  waiting: new Map(),
+  batch: undefined,
+  reads: new Set(),
+  ledTerm: 0,
+  retained: undefined,
+  received: new Set(),
+  unconfirmed: [],
+  repliedAt: new Map(),
 });

@@ -11,7 +11,7 @@ import type { Replay } from '../replay.js';
 import type { Streams } from '../replication-meter.js';
 import type { ByNode } from './by-node.js';
 import type { Log } from './log.js';
-import type { Config, RaftMessage, Snapshot } from './messages.js';
+import type { Config, EtcdMessage, Proposal, RaftMessage, Snapshot } from './messages.js';
 import { quorumReached } from './quorum.js';
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
@@ -46,6 +46,9 @@ export interface PendingRead {
 export interface Change {
   request: Request;
   readonly voters: readonly NodeId[];
+  readonly learners: readonly NodeId[];
+  /** The servers that must catch up first. */
+  readonly awaited: readonly NodeId[];
   /** Monotonic time at which the change is given up if new servers have not caught up. */
   readonly deadline: Duration;
   /** Whether the joint configuration has been appended to the log. It is false while the new servers catch up. */
@@ -54,7 +57,8 @@ export interface Change {
 
 /** A leadership transfer in progress (dissertation §3.10). */
 export interface Transfer {
-  request: Request;
+  /** `undefined` if the leader began the transfer by itself. */
+  request: Request | undefined;
   readonly target: NodeId;
   readonly deadline: Duration;
   /** Client requests that arrived during the transfer. */
@@ -66,7 +70,40 @@ export interface Transfer {
 export interface Held {
   readonly writes: number;
   readonly to: NodeId;
-  readonly message: RaftMessage;
+  readonly message: RaftMessage | EtcdMessage;
+}
+
+/** A client's request at a member of etcd. */
+export interface Waiting {
+  readonly request: Request;
+  /** `undefined` for a read that bypasses the log. */
+  readonly proposal: Proposal | undefined;
+  /** The term to whose leader the proposal was passed; 0 while no leader is known. */
+  term: number;
+}
+
+/** The further state of `like: etcd`. Requests are referred to by their ids. */
+export interface EtcdState {
+  readonly waiting: Map<number, Waiting>;
+  /** The reads that share one read index, which is `Infinity` until the leader has responded. */
+  batch: { readonly id: number; readonly reads: readonly number[]; index: number } | undefined;
+  /** The reads of the next batch. */
+  readonly reads: Set<number>;
+  /** The last term in which this member knew a leader. */
+  ledTerm: number;
+  /** The last entries that the snapshot covers. */
+  retained: Log | undefined;
+  /** The forwarded writes that this leader has received, by which it recognises retransmissions. */
+  readonly received: Set<number>;
+  /** The read indices that this leader sends when their heartbeat round is confirmed. */
+  readonly unconfirmed: {
+    readonly to: NodeId;
+    readonly batch: number;
+    readonly index: number;
+    readonly round: number;
+  }[];
+  /** Monotonic time of each follower's last reply. */
+  readonly repliedAt: Map<NodeId, Duration>;
 }
 
 export interface State extends GroupCommit {
@@ -77,6 +114,8 @@ export interface State extends GroupCommit {
   electionTimeout: Duration;
   /** A copy of `params.preVote`, because the monitor can read only the state. */
   readonly preVote: boolean;
+
+  readonly etcd: EtcdState | undefined;
 
   // Persistent (figure 2).
   term: number;

@@ -9,8 +9,8 @@ import type { NodeId } from '../../../src/model/index.js';
 import { noteWritten } from '../engine/store.js';
 import { finishSync, startSync } from '../group-commit.js';
 import { compact, type Log, lastIndex } from './log.js';
-import type { Entry, RaftMessage, Snapshot } from './messages.js';
-import type { State } from './state.js';
+import type { Entry, Snapshot } from './messages.js';
+import type { Held, State } from './state.js';
 import type { Ctx } from './types.js';
 
 const HARD = 'term-and-vote';
@@ -74,9 +74,18 @@ export function replaceBySnapshot(state: State, snapshot: Snapshot, ctx: Ctx): v
 }
 
 /** Sends `message` when everything that this node has written so far is durable. */
-export function sendDurably(state: State, to: NodeId, message: RaftMessage, ctx: Ctx): void {
+export function sendDurably(state: State, to: NodeId, message: Held['message'], ctx: Ctx): void {
   if (state.durableWrites === state.writes) ctx.send(to, message);
   else state.outbox.push({ writes: state.writes, to, message });
+}
+
+/** Whether the node waits for its disk. etcd syncs, sends and applies in one loop, so a sync holds up the other two. */
+export const isBlocked = (state: State): boolean => state.etcd !== undefined && state.syncingWrites > 0;
+
+/** Sends a message of the leader, which need not wait until its entries are durable (dissertation §10.2.1). */
+export function sendAsLeader(state: State, to: NodeId, message: Held['message'], ctx: Ctx): void {
+  if (isBlocked(state)) state.outbox.push({ writes: state.syncingWrites, to, message });
+  else ctx.send(to, message);
 }
 
 /** Starts a sync if one is due. Called after every handler. */

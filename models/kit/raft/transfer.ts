@@ -8,6 +8,7 @@ import { lastIndex } from './log.js';
 import type { TimeoutNow } from './messages.js';
 import { sendAppend } from './replication.js';
 import { configOf, type State, type Transfer } from './state.js';
+import { sendAsLeader } from './storage.js';
 import type { Ctx } from './types.js';
 
 /** Handles the admin request `transfer`. Without a target node, the most up-to-date voter becomes the target. */
@@ -27,6 +28,18 @@ export function onTransfer(state: State, request: Request, ctx: Ctx): void {
     ctx.fail(request, 'the target of a leadership transfer must be a voting member');
     return;
   }
+  beginTransfer(state, target, request, ctx);
+}
+
+/** Makes a leader transfer its leadership, if there is another voter. Returns false until it knows its successor. */
+export function handOver(state: State, ctx: Ctx): boolean {
+  if (state.role !== 'leader') return state.leader !== undefined || !state.leaseForfeited;
+  const target = targetOf(state, null, ctx);
+  if (target !== undefined && state.transfer === undefined) beginTransfer(state, target, undefined, ctx);
+  return target === undefined;
+}
+
+function beginTransfer(state: State, target: NodeId, request: Request | undefined, ctx: Ctx): void {
   const deadline = ctx.monotonicClock() + state.quorumTimeout;
   state.transfer = { request, target, deadline, held: [], sent: false };
   ctx.count('transfers');
@@ -44,7 +57,7 @@ export function advanceTransfer(state: State, ctx: Ctx): void {
   transfer.sent = true;
   state.leaseForfeited = true; // the target can now win an election before the lease expires
   const message: TimeoutNow = { kind: 'timeoutNow', term: state.term };
-  ctx.send(transfer.target, message);
+  sendAsLeader(state, transfer.target, message, ctx);
 }
 
 /** Aborts the transfer if the target has not become leader within an election timeout. The leader then resumes. */
@@ -52,7 +65,8 @@ export function expireTransfer(state: State, ctx: Ctx): void {
   const { transfer } = state;
   if (transfer === undefined || ctx.monotonicClock() <= transfer.deadline) return;
   state.transfer = undefined;
-  ctx.unknown(transfer.request, 'the target of the transfer did not become leader in time');
+  if (transfer.request)
+    ctx.unknown(transfer.request, 'the target of the transfer did not become leader in time');
   for (const request of transfer.held) ctx.redirect(request, state.id);
 }
 

@@ -1,7 +1,7 @@
 /** The types of the Raft model, with its invariants and measures. */
 
 import { type Context, duration, type ParamsOf, share } from '../../../src/model/index.js';
-import type { RaftMessage } from './messages.js';
+import type { EtcdMessage, RaftMessage } from './messages.js';
 import type { params } from './params.js';
 import type { State } from './state.js';
 import type { Condition } from './testing.js';
@@ -40,7 +40,7 @@ export const measures = {
 export interface Raft {
   params: typeof params;
   state: State;
-  messages: RaftMessage;
+  messages: RaftMessage | EtcdMessage;
   measures: keyof typeof measures;
   conditions: Condition;
   rules: Rule;

@@ -1,8 +1,9 @@
 /** Prints a derived scenario as a file for another folder, such as that of a result. */
 
 import type { AnyModel } from '../../model/model.js';
+import type { ParamSpec } from '../../model/params.js';
 import { printScenario } from '../../scenario/print.js';
-import { defaultSettings } from '../../scenario/read/params.js';
+import { defaultSettings, visible } from '../../scenario/read/params.js';
 import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { isMovable } from '../../scenario/timing.js';
@@ -39,6 +40,8 @@ function statedParams(group: NodeGroup, models: Models): NodeGroup['params'] {
   const model = models.get(group.model)!;
   const names = changedParams(group, defaultSettings(model));
   const preset = model.like?.[String(group.params.like)] ?? {};
-  const isKept = (name: string) => names.includes(name) || name in preset || 'derive' in model.params[name];
+  const isDerived = (spec: ParamSpec) =>
+    spec.kind === 'duration' ? spec.derive?.(visible(group.params)) !== undefined : 'derive' in spec;
+  const isKept = (name: string) => names.includes(name) || name in preset || isDerived(model.params[name]);
   return Object.fromEntries(Object.entries(group.params).filter(([name]) => isKept(name)));
 }

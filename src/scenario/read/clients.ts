@@ -48,7 +48,8 @@ export function readClients(
         hint: didYouMean(values.target, targets),
       });
     // After an error in a node group, it is not known what the target offers.
-    if (node('operations') !== undefined || nodes.length === sketch.nodes.length)
+    const areKnown = node('operations') !== undefined || nodes.length === sketch.nodes.length;
+    if (areKnown)
       checkOperations(context, section, path, { operations, transactions }, (f) =>
         refusalOf(sketch.groups, serversOf, values.target ?? '', f),
       );
@@ -61,7 +62,9 @@ export function readClients(
     const causes = [`nodes.${values.target}.count`, join(path, 'target')];
     reportUnused(context, section, path, usage, causes, { balance: defaults.balance });
     const object =
-      operations === undefined ? undefined : readObject(context, section, operations, path, entry.keyOffset);
+      operations === undefined || !areKnown
+        ? undefined
+        : readObject(context, section, operations, path, entry.keyOffset);
     checkScript(context, section, path, sketch.groups);
     checkSessions(context, section, path, sketch.groups, serversOf);
     checkTimes(context, section, path, duration);

@@ -15,7 +15,6 @@ import {
   type Phase,
 } from '../../model/control-plane.js';
 import type { NodeId } from '../../model/message.js';
-import { REFUSED } from '../calls/engine.js';
 import { Machine } from '../pods/cpu.js';
 import { MACHINE_CPU } from '../pods/resources.js';
 import { shutDownTasks } from '../world/background.js';
@@ -24,12 +23,13 @@ import {
   crash,
   failRequests,
   loseMachine,
+  REFUSAL,
   slowDown,
   speedUp,
   start,
   stopFailing,
 } from '../world/lifecycle.js';
-import { type FailBy, type Group, type GroupChanges, isUpOrCollecting, type Node } from '../world/node.js';
+import { type Group, type GroupChanges, isUpOrCollecting, type Node } from '../world/node.js';
 import type { World } from '../world/world.js';
 import type { Lifecycle } from './lifecycle.js';
 import { lackOf, machinesNeeded } from './packing.js';
@@ -519,14 +519,6 @@ interface Deployed {
   readonly versions: readonly DeployedVersion[];
   readonly placement?: Spread | undefined;
 }
-
-const REFUSAL: FailBy = {
-  error: REFUSED,
-  failure: { kind: 'refused' },
-  share: 1,
-  draw: () => 0,
-  affected: 0,
-};
 
 const isIdle = ({ id, stations = [], processes, mode, listener }: Node, { callers }: World): boolean =>
   mode === 'up' &&

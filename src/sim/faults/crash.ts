@@ -7,12 +7,14 @@ import { crash as crashNode, start } from '../world/lifecycle.js';
 import { downMaxField, withinLimit } from './down-limit.js';
 import type { Target } from './generate/cluster.js';
 import { generateTargets } from './generate/nodes.js';
+import { lacksShutdown, stopGracefully } from './graceful-stop.js';
 import { hasModel, hitsNodes, ids, type OnNodes, remember } from './hits-nodes.js';
 
 export interface Crash extends OnNodes {
   readonly kind: 'crash';
   readonly disk: 'lose' | 'tear' | undefined;
   readonly downMax?: number;
+  readonly graceful?: true;
 }
 
 export const crash = hitsNodes<Crash>({
@@ -28,18 +30,26 @@ export const crash = hitsNodes<Crash>({
       about: 'What happens to unsynced writes. Defaults to the setting of the group’s disk.',
     }).optional(),
     downMax: downMaxField,
+    graceful: field({
+      is: 'flag',
+      about:
+        'Stops the nodes gracefully, as SIGTERM does. They refuse new requests, and a leader first transfers its leadership. A node that has not exited after 10 s is killed. It applies to consensus/raft and coordination/locks.',
+    }).optional(),
   }),
-  read: ({ disk, downMax }, nodes) => ({
+  read: ({ disk, downMax, graceful }, nodes) => ({
     kind: 'crash',
     nodes,
     disk: disk as Crash['disk'],
     ...(typeof downMax === 'number' && { downMax }),
+    ...(graceful === true && { graceful }),
   }),
-  print: ({ disk, downMax }) => ({ disk, downMax }),
+  print: ({ disk, downMax, graceful }) => ({ disk, downMax, graceful }),
+  misuse: ({ nodes, graceful }, groups) => graceful && lacksShutdown(nodes, groups),
   canHit: (node) => node.mode !== 'down' && hasModel(node),
-  hit(world, matching, { disk, downMax }, draw) {
+  hit(world, matching, { disk, downMax, graceful }, draw) {
     const nodes = withinLimit(world, matching, downMax);
     if (nodes.length === 0) return undefined;
+    if (graceful) return stopGracefully(world, nodes);
     const records = nodes.map((node) => ({
       node: node.name,
       lost: crashNode(world, node, (disk ?? node.group.onCrash) === 'tear' ? draw() : 0),

@@ -6,6 +6,7 @@
  */
 
 import { invariant } from '../../kernel/invariant.js';
+import { REFUSED } from '../calls/engine.js';
 import { type BackgroundPort, startTasks } from './background.js';
 import type { Callers } from './callers.js';
 import type { WorldCore } from './core.js';
@@ -169,6 +170,15 @@ export function endDelay(world: LifecyclePort, node: Node): void {
   setMode(node, node.mode);
   if (node.mode === 'up') world.inboxes.go(node);
 }
+
+/** How a node that is shutting down fails new requests. Each use needs a copy. */
+export const REFUSAL: FailBy = {
+  error: REFUSED,
+  failure: { kind: 'refused' },
+  share: 1,
+  draw: () => 0,
+  affected: 0,
+};
 
 /** Makes the node fail a share of its requests. */
 export function failRequests(node: Node, by: FailBy): void {

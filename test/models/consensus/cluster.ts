@@ -72,6 +72,7 @@ export interface Cluster {
 }
 
 const DEFAULTS: Params = {
+  like: 'none',
   electionTimeout: () => 200 * MS,
   heartbeat: 50 * MS,
   lease: 150 * MS,
@@ -166,7 +167,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       fail: (request, error) => respondWith('fail')(request, error),
       unknown: (request, error) => respondWith('unknown')(request, String(error)),
       redirect: (request, to) => respondWith('redirect')(request, null, to),
-      setTimer: (message) => void member.timers.set(message.kind, message),
+      setTimer: (message) => void member.timers.set(message.kind, message as RaftMessage),
       cancelTimer: (kind) => void member.timers.delete(kind),
       after: absent,
       serve: absent,
@@ -187,7 +188,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
         free: disk.free.bind(disk),
         mayFree: false,
         log: disk.log.bind(disk),
-        sync: (done) => void member.syncs.push({ upTo: disk.writes(), done }),
+        sync: (done) => void member.syncs.push({ upTo: disk.writes(), done: done as RaftMessage }),
       },
       persist: absent,
       count: () => {},

@@ -8,6 +8,16 @@ const byzantine = ({ name, roundTrip }: Site): Built => ({
   latency: 1.5 * roundTrip,
 });
 
+/** etcd takes the place of Raft in the same chains. Its first election ends within the warm-up. */
+function etcd({ name, roundTrip }: Site): Built {
+  const params = { like: 'etcd', heartbeat: '50ms', electionTimeout: 'uniform(150ms, 300ms)' };
+  return {
+    nodes: { [name]: { model: 'consensus/raft', count: 3, params, disk: { sync: '0ms' } } },
+    // Two of three requests reach a follower first.
+    latency: (5 / 3) * roundTrip,
+  };
+}
+
 export const parts: Parts = ['raft', 'paxos', 'vr', 'zab'].flatMap((protocol): readonly Part[] => [
   {
     name: protocol === 'vr' ? 'vr or pbft' : protocol,
@@ -17,10 +27,12 @@ export const parts: Parts = ['raft', 'paxos', 'vr', 'zab'].flatMap((protocol): r
     build: (site) =>
       protocol === 'vr' && site.name !== 'part3'
         ? byzantine(site)
-        : {
-            nodes: { [site.name]: { model: `consensus/${protocol}`, count: 3, disk: { sync: '0ms' } } },
-            latency: site.roundTrip,
-          },
+        : protocol === 'raft' && site.name !== 'part3'
+          ? etcd(site)
+          : {
+              nodes: { [site.name]: { model: `consensus/${protocol}`, count: 3, disk: { sync: '0ms' } } },
+              latency: site.roundTrip,
+            },
   },
   storePart(`consensus/${protocol}`),
 ]);

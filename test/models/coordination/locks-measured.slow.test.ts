@@ -74,3 +74,36 @@ test('a kazoo holder that was paused for 9 s still acts as the holder 6 s later'
   expect(overlaps(held)).toBe(1);
   expect(by('a')!.to).toBeGreaterThan(3 + 9 + 6);
 });
+
+// Measured on etcd 3.5.16 and 3.4.23, with renewals at a third of the lease.
+test.each([
+  ['pause', { lease: '3s' }, 12],
+  ['pause', { lease: '8s' }, 0],
+  ['pause', { lease: '20s' }, 0],
+  ['crash', { lease: '3s' }, 0],
+  ['pause', { lease: '3s', renewTimeout: '500ms' }, 0],
+])('a %s of the etcd leader for 12 s, with %j, costs the lease in %i of 12 runs', (kind, stated, lost) => {
+  const services = { a: [5, locked('wait 60s')] } as const;
+  const losses = Array.from({ length: 12 }, (_, run) => {
+    const faults = [{ at: seconds(8 + run / 4), [kind]: LEADER }];
+    const given = { count: 3, params: { ...ETCD, ...stated }, services, faults, duration: 20 + run / 4 };
+    return contest(given, run).record.counters.some(({ name }) => name === 'leases-expired');
+  });
+  expect(losses.filter(Boolean).length).toBe(lost);
+});
+
+test('as in etcd 3.5.16, a transfer of leadership after 6 s makes a lease of 10 s last 17.4 s', () => {
+  const services = { a: [4, locked('wait 60s')], b: [5, locked('wait 1ms')] } as const;
+  const faults = [
+    { at: '6s', crash: 'a' },
+    { at: '12s', request: LEADER, f: 'transfer' },
+  ];
+  const { by } = contest({
+    count: 3,
+    params: { ...JUST_RENEWED, lease: '10s' },
+    services,
+    faults,
+    duration: 25,
+  });
+  expect(Math.abs(by('b')!.from - 6 - 17.4)).toBeLessThan(0.5);
+});

@@ -52,13 +52,13 @@ mutants:
     file: models/kit/raft/membership.ts
     find: |-
       if (state.commitIndex < state.noopIndex) return; // the leader must first commit an entry of its own term
-        for (const voter of change.voters) if (!hasCaughtUp(state, voter, ctx)) return;
+        for (const voter of change.awaited) if (!hasCaughtUp(state, voter, ctx)) return;
         change.logged = true;
         ctx.sometimes('a membership change is joint');
         // From here on, each decision needs a majority of the old voters and a majority of the new voters (§6).
         appendConfig(state, { voters: change.voters, outgoing: configOf(state).voters }, ctx);
     replace: |-
-      for (const voter of change.voters) if (!hasCaughtUp(state, voter, ctx)) return;
+      for (const voter of change.awaited) if (!hasCaughtUp(state, voter, ctx)) return;
         change.logged = true;
         const { voters } = configOf(state);
         const differing = ctx.members.filter((id) => voters.includes(id) !== change.voters.includes(id));

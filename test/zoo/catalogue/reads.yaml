@@ -106,3 +106,10 @@ mutants:
     find: state.confirmedRound = 0;
     replace: ''
     foundBy: [check-quorum, linearizable(app)]
+  - name: a follower serves a read before it has applied the read index
+    source: dissertation §6.4
+    file: models/kit/raft/etcd.ts
+    find: etcd.batch.index <= state.lastApplied
+    replace: etcd.batch.index < Infinity
+    foundBy: [linearizable(app)]
+    scenario: test/scenarios/consensus/raft-hunt-etcd.yaml

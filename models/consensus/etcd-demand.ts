@@ -1,0 +1,21 @@
+/** The mean work of a request to Raft with `like: etcd`, for estimates. */
+import { type Demand, demand, type Load } from '../../src/model/index.js';
+import { majorityOf } from '../kit/majority.js';
+import { executed, leaderDemand } from '../kit/store-demand.js';
+
+/** The leader sends each entry, and then its commit index. */
+const EXCHANGE = { appends: 2, responses: 2 };
+
+export function etcdDemand(load: Load, reads: Parameters<typeof leaderDemand>[1]['reads']): Demand {
+  const { nodes, isRead } = load;
+  const atLeader = leaderDemand(load, { acks: majorityOf(nodes) - 1, reads, exchange: EXCHANGE });
+  if (nodes === 1 || (isRead && reads === 'any')) return atLeader;
+  return [
+    demand.ignores(
+      'the messages with which followers forward requests, and the wait for a sync that is in progress',
+    ),
+    isRead && reads === 'quorum'
+      ? [demand.needs(majorityOf(nodes)), executed(load), demand.wait(load.roundTrip())]
+      : atLeader,
+  ];
+}
