@@ -8,7 +8,7 @@ import { keyInData } from '../../key-value.js';
 import type { Config, Entry } from '../messages.js';
 import type { Peer, State } from '../state.js';
 import { checkLeadersHold } from './elections.js';
-import { enter, isWrittenAgain, matches, show } from './ledger.js';
+import { enter, matches, show } from './ledger.js';
 import {
   describe,
   endOf,
@@ -123,11 +123,14 @@ export function checkApplied(tracker: Tracker, seen: Seen, state: State): Found 
       `${tracker.name(seen.id)} moved its last applied index from ${seen.lastApplied} to ${state.lastApplied}. That index must never decrease or exceed the commit index, which was ${state.commitIndex}.`,
     );
   }
+  // Only the last write of each key is compared.
+  const compared = state.lastApplied > seen.lastApplied + 1 ? new Set<unknown>() : undefined;
   for (let index = Math.min(state.lastApplied, committed.length); index > seen.lastApplied; index--) {
     const { entry, after } = committed[index - 1]!;
     if (entry.command.kind !== 'operation' || entry.command.f === 'read') continue;
     const key = keyInData(entry.command.key);
-    if (isWrittenAgain(tracker.ledger, key, index, state.lastApplied)) continue;
+    if (compared?.has(key)) continue;
+    compared?.add(key);
     tracker.checked['state-machine-safety'] += 1;
     const actual = state.machine.data.get(key) ?? null;
     if (matches(after, actual)) continue;

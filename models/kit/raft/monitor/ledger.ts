@@ -53,15 +53,6 @@ export function enter(ledger: Ledger, entry: Entry, inTerm: number): void {
   ledger.committed.push({ entry, inTerm, after, keys: values.size, sessions: sessions.size });
 }
 
-/** Whether an entry after `index`, up to `last`, writes this key. */
-export function isWrittenAgain({ committed }: Ledger, key: Json, index: number, last: number): boolean {
-  for (let at = index; at < last && at < committed.length; at++) {
-    const { command } = committed[at]!.entry;
-    if (command.kind === 'operation' && command.f !== 'read' && keyInData(command.key) === key) return true;
-  }
-  return false;
-}
-
 function applied(ledger: Ledger, entry: Entry): Value | undefined {
   const { command } = entry;
   if (command.kind !== 'operation') return undefined;
