@@ -86,7 +86,7 @@ async function electFirst(): Promise<number> {
 async function load(member: number, f: string, began: number): Promise<Sample[]> {
   const samples: Promise<Sample>[] = [];
   const key = btoa('key');
-  for (let at = 0; at < DURATION; at -= (1000 / RATE) * Math.log(1 - Math.random())) {
+  for (let at = 0; at < DURATION; at += (-1000 / RATE) * Math.log(1 - Math.random())) {
     await sleep(Math.max(0, began + at - performance.now()));
     const sentAt = performance.now();
     const response =
