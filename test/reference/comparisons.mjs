@@ -29,9 +29,9 @@ const COMPARISONS = {
   ),
   'caching/redis-server': real('replies of one Redis server', 'models/caching/redis/differential.slow'),
   'clocks/stamps': theory('only the commit wait of TrueTime', 'models/clocks/stamps.slow'),
-  'consensus/raft': theory(
-    'split votes and election times, as published',
-    'models/consensus/raft-published.slow',
+  'consensus/raft': real(
+    'failovers, slow disks and membership changes of etcd, with `like`',
+    'models/consensus/etcd-measured.slow',
   ),
   'consensus/paxos': PROTOCOL,
   'consensus/vr': PROTOCOL,

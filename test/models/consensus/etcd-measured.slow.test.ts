@@ -39,7 +39,7 @@ function cluster(faults: readonly object[], { params, client, count = 3 }: Setup
     record,
     operations,
     gap: ends.reduce((most, end, i) => Math.max(most, end - (ends[i - 1] ?? end)), 0),
-    failed: (why: string) => operations.filter(({ error }) => error?.includes(why)),
+    failed: (why: string) => operations.filter(({ error }) => String(error).includes(why)),
     elections: record.series.filter(({ value, at }) => value === 'leader' && at > 5e9).length,
     isCarriedOut: record.faults
       .filter(({ kind }) => kind === 'request')

@@ -15,6 +15,9 @@ sweep:
       nodes.it.params.electionTimeout: "uniform(150ms, 300ms)"
       nodes.it.params.heartbeat: 50ms
       nodes.it.params.snapshotEvery: 5
+    silent:
+      nodes.it.params.renewTimeout: 2s
+      faults: [ { at: 2s, for: 3s, pause: leader(it) } ]
     independent:
       nodes.it.params.replication: independent
       nodes.it.params.persistence: true
