@@ -16,5 +16,5 @@ expect:
   - p99(app) < 500ms
 sweep:
   variant:
-    graceful stop: {}
     kill: { faults: [ { at: 8s, for: 5s, crash: leader(db) } ] }
+    graceful stop: {}

@@ -102,6 +102,8 @@ const OVERLOADED = ['queueing/priority.yaml'];
 /** The first points of these sweeps are the designs that the scenarios warn against, so they must fail. */
 const BEGIN_BADLY = [
   'overload/vulnerable.yaml',
+  'consensus/etcd-restart.yaml',
+  'consensus/raft-snapshot-loop.yaml',
   'databases/functions-and-pooler.yaml',
   'databases/pooler-restart.yaml',
   'databases/hikari-outage.yaml',

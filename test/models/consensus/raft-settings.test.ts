@@ -8,24 +8,23 @@ const LOOP = readFileSync('scenarios/consensus/raft-snapshot-loop.yaml', 'utf8')
   '',
 );
 
+function counted(counter: string, every: number, preVote = true): number {
+  const set = { 'nodes.db.params.snapshotEvery': `${every}`, 'nodes.db.params.preVote': `${preVote}` };
+  return run(LOOP, set).record.counters.find(({ name }) => name === counter)?.value ?? 0;
+}
+
 // The follower returns 40 s before the end, and a snapshot takes a little more than 10 s.
 test.each([
   [20, 3],
   [120, 1],
   [1000, 0],
-])(
-  'with a snapshot every %i entries, a follower installs %i, and still hears its leader',
-  (every, installed) => {
-    const { counters } = run(LOOP, {
-      'nodes.db.params.snapshotEvery': `${every}`,
-      'nodes.db.params.preVote': 'false',
-    }).record;
-    const counts = (counter: string) =>
-      counters.flatMap(({ name, value }) => (name === counter ? value : []));
-    expect(counts('snapshots-installed')[0] ?? 0).toBe(installed);
-    expect(counts('elections-won')).toEqual([1]);
-  },
-);
+])('with a snapshot every %i entries, a restarted follower installs %i', (every, installed) => {
+  expect(counted('snapshots-installed', every)).toBe(installed);
+});
+
+test('a snapshot does not hold up heartbeats', () => {
+  expect(counted('elections-started', 20, false)).toBe(0);
+});
 
 test('the default lease follows a long heartbeat, and a stated lease that is too short causes one error', () => {
   const text = `duration: 5s

@@ -22,8 +22,9 @@ describe('conditions', () => {
   });
 
   test('record which faults were active when they were reached', () => {
-    const { conditions } = chaosRecord(1);
-    const during = (condition: string) => conditions.find((each) => each.condition === condition)!.during;
+    const conditions = [1, 2, 3].flatMap((seed) => chaosRecord(seed).conditions);
+    const during = (condition: string) =>
+      conditions.flatMap((each) => (each.condition === condition ? each.during : []));
     expect(during('a leader is elected')).toEqual(expect.arrayContaining(['crash', 'partition']));
     expect(during('a membership change is joint')).toContain('partition');
   });

@@ -1,3 +1,5 @@
+# yaml-language-server: $schema=../../../scenarios/foretell.schema.json
+#
 # Short timeouts let a run of 4 s have several elections.
 name: Raft like etcd, hunted
 question: Do forwarded writes and reads at followers stay linearizable under all faults?
