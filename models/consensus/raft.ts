@@ -13,6 +13,7 @@
 
 import { defaultRules, electsLeader, type Model, type NodeId, type NodeView } from '../../src/model/index.js';
 import { withCapacity } from '../kit/capacity.js';
+import type { EngineSettings } from '../kit/engine/params.js';
 import { recordsInCommand, withEngine } from '../kit/engine/store.js';
 import { fencedBy } from '../kit/fencing.js';
 import { entriesOf, machineEntries, OPERATIONS } from '../kit/key-value.js';
@@ -21,16 +22,17 @@ import { majorityOf } from '../kit/majority.js';
 import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { applyCommitted, isWrite } from '../kit/raft/apply.js';
 import { executes } from '../kit/raft/client.js';
+import { advanceMember, etcdHandlers } from '../kit/raft/etcd.js';
 import { handlers } from '../kit/raft/handlers.js';
-import type { RaftMessage } from '../kit/raft/messages.js';
 import { writes } from '../kit/raft/monitor/writes.js';
 import { monitor } from '../kit/raft/monitor.js';
-import { params } from '../kit/raft/params.js';
+import { DEFAULTS_LIKE, params } from '../kit/raft/params.js';
 import { respondToReads } from '../kit/raft/reads.js';
 import { start } from '../kit/raft/start.js';
 import { configOf, type State } from '../kit/raft/state.js';
 import { syncLog } from '../kit/raft/storage.js';
 import { admin, assumes, sometimes } from '../kit/raft/testing.js';
+import { handOver } from '../kit/raft/transfer.js';
 import { measures, type Raft, RULES } from '../kit/raft/types.js';
 import { withReplay } from '../kit/replayed-log.js';
 import { FREE_REPLICATION, withReplicationCost } from '../kit/replication-cost.js';
@@ -38,6 +40,7 @@ import { heartbeatWork, replicationWork } from '../kit/replication-demand.js';
 import { withinGroup } from '../kit/rule.js';
 import { heartbeats, leaderDemand } from '../kit/store-demand.js';
 import { withStrandedWrites } from '../kit/stranded-writes.js';
+import { etcdDemand } from './etcd-demand.js';
 import { withMessageCount } from './message-count.js';
 
 const READS = { log: 'log', 'read-index': 'quorum', lease: 'leader', stale: 'any' } as const;
@@ -48,35 +51,51 @@ const store: Model<Raft> = {
   about: 'A key-value store replicated by Raft, with elections, snapshots and membership changes.',
   source: 'Ongaro and Ousterhout 2014 (extended version); Ongaro, dissertation, 2014',
   leavesOut:
-    'Snapshots are sent whole, not in chunks. Learners exist only while they catch up during a membership' +
-    ' change. Only the leader serves reads, except with `reads: stale`. Clients do not register sessions,' +
+    'Snapshots are sent whole, not in chunks. Only the leader serves reads, except with `reads: stale` or' +
+    ' `like`. Unlike etcd, `like: etcd` applies a retried write only once. Clients do not register sessions,' +
     ' and at most 100,000 sessions are kept. If a record in the middle of the log is lost, the node ' +
     'truncates its log there and may vote before the log is repaired. Snapshots use no processor time.',
   operations: OPERATIONS,
   countMax: 1000,
   params,
+  like: DEFAULTS_LIKE,
+  // Every member of etcd accepts any number of requests.
+  appliesWhen: { maxConnections: { like: ['none'] } } as object,
   callees: [],
   primary: 'optional',
   measures,
   rules: RULES,
   protocolState: PROTOCOL_STATE,
   traits: [fencedBy('fencing'), electsLeader(true), defaultRules({ events: () => FREE_REPLICATION })],
-  checkParams: ({ heartbeat, lease, initialMembers }, _groupsOf, _changesSize, _duration, nodes) => [
+  checkParams: (
+    { heartbeat, lease, initialMembers, like, reads },
+    _groupsOf,
+    _changesSize,
+    _duration,
+    nodes,
+  ) => [
     withinGroup('initialMembers', initialMembers, nodes, 'the number of nodes'),
     heartbeat >= lease && { param: 'heartbeat', problem: 'a time shorter than the parameter "lease"' },
+    like !== 'none' &&
+      reads === 'lease' && { param: 'reads', problem: 'read-index or stale, because etcd has no read lease' },
   ],
   demand: {
-    request: ({ reads, heartbeat }, load) =>
-      leaderDemand(load, {
-        acks: majorityOf(load.nodes) - 1,
-        reads: READS[reads],
-        work: replicationWork(load, { heartbeat, reads: READS[reads], sharesBatches: false }),
-      }),
+    request({ reads: mode, heartbeat, like }, load) {
+      const reads = READS[mode];
+      const work = replicationWork(load, { heartbeat, reads, sharesBatches: false });
+      return like === 'none'
+        ? leaderDemand(load, { acks: majorityOf(load.nodes) - 1, reads, work })
+        : etcdDemand(load, reads, work);
+    },
     perSecond: ({ heartbeat }, load) => [heartbeats(heartbeat), heartbeatWork(load, heartbeat)],
   },
   init: (_durable, ctx) => start(ctx),
-  after: syncLog,
-  on: handlers,
+  after(state, ctx) {
+    if (state.etcd !== undefined) advanceMember(state, state.etcd, ctx);
+    syncLog(state, ctx);
+  },
+  on: { ...handlers, ...etcdHandlers },
+  shutDown: (state, ctx) => !state.etcd?.waiting.size && handOver(state, ctx),
   bytes,
   selectors: leaderSelectors(({ term }: State) => term),
   entries: machineEntries,
@@ -98,7 +117,8 @@ const replicated = withReplay(store, {
   inherited: ({ role, noopIndex }) => (role === 'leader' ? noopIndex - 1 : undefined),
   applied: ({ lastApplied }) => lastApplied,
   isWrite,
-  isReplica: (state) => configOf(state).voters.includes(state.id),
+  isReplica: (state) =>
+    configOf(state).voters.includes(state.id) || configOf(state).learners?.includes(state.id) === true,
 });
 
 const withoutEngine = withCapacity(
@@ -126,8 +146,9 @@ function replicas(nodes: readonly NodeView<State>[]): readonly NodeId[] {
 const configIndex = ({ configs }: State): number => configs[configs.length - 1]!.index;
 
 /** Estimates the size of a message as a 64-byte header plus 64 bytes for each entry, key or session. */
-function bytes(message: RaftMessage): number {
+function bytes(message: Raft['messages'], params: object): number {
   if (message.kind === 'append') return 64 + 64 * message.entries.length;
   if (message.kind !== 'installSnapshot') return 64;
-  return 64 + 64 * (message.snapshot.data.length + message.snapshot.sessions.length);
+  const stored = (params as { engine?: EngineSettings }).engine?.stored ?? 0;
+  return stored + 64 + 64 * (message.snapshot.data.length + message.snapshot.sessions.length);
 }

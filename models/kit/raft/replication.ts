@@ -8,14 +8,14 @@
  */
 import type { NodeId, Received } from '../../../src/model/index.js';
 import { forgetPending } from './apply.js';
-import { entriesFrom, entryAt, firstOfTerm, lastIndex, lastOfTerm, termAt } from './log.js';
+import { entriesFrom, entryAt, firstOfTerm, type Log, lastIndex, lastOfTerm, termAt } from './log.js';
 import type { Append, AppendReply, Command, Config, Entry, InstallSnapshot } from './messages.js';
 import { becomeFollower, resetElectionTimer } from './role.js';
 import { configOf, type Peer, type State } from './state.js';
-import { sendDurably, storeEntry, truncateFrom } from './storage.js';
+import { sendAsLeader, sendDurably, storeEntry, truncateFrom } from './storage.js';
 import type { Ctx } from './types.js';
 
-/** Number of heartbeat rounds after which an unacknowledged snapshot is sent again. */
+/** A snapshot counts as lost if the follower acknowledges a heartbeat this many rounds after it, but not the snapshot. */
 const SNAPSHOT_ROUNDS = 10;
 
 /** §5.3: the leader appends the command to its own log. */
@@ -37,14 +37,14 @@ export function replicate(state: State, ctx: Ctx): void {
     if (peer.next - peer.match > window) continue;
     // Followers that keep up need the same entries, so they share one message.
     if (message === undefined || message.prevIndex !== peer.next - 1) {
-      if (peer.next <= state.log.snapshotIndex) {
+      if (peer.next <= logWith(state, peer.next).snapshotIndex) {
         sendSnapshot(state, peer, ctx);
         continue;
       }
       message = appendFor(state, peer.next, ctx.params.maxBatch);
     }
     peer.next += message.entries.length;
-    ctx.send(peer.id, message);
+    sendAsLeader(state, peer.id, message, ctx);
   }
 }
 
@@ -56,29 +56,45 @@ export function sendHeartbeats(state: State, ctx: Ctx): void {
 /** Sends the next batch to a follower, which may be empty, or probes after a refusal. */
 export function sendAppend(state: State, peer: Peer, ctx: Ctx): void {
   if (peer.snapshotRound > 0) {
-    if (state.round - peer.snapshotRound < SNAPSHOT_ROUNDS) {
-      ctx.send(peer.id, emptyHeartbeat(state));
+    if (ctx.isSendingBulk(peer.id)) peer.snapshotRound = state.round;
+    if (peer.round - peer.snapshotRound < SNAPSHOT_ROUNDS) {
+      sendAsLeader(state, peer.id, emptyHeartbeat(state), ctx);
       return;
     }
     peer.snapshotRound = 0;
   }
-  if (peer.next <= state.log.snapshotIndex) {
+  if (peer.next <= logWith(state, peer.next).snapshotIndex) {
     sendSnapshot(state, peer, ctx);
     return;
   }
-  // A probe only compares the logs; entries follow when it succeeds.
-  const message = appendFor(state, peer.next, peer.probing ? 0 : ctx.params.maxBatch);
+  // A probe only compares the logs; entries follow when it succeeds. The heartbeats of etcd add none to a full pipeline.
+  const { maxBatch, pipeline } = ctx.params;
+  const isFull = state.etcd !== undefined && peer.match > 0 && peer.next - peer.match > maxBatch * pipeline;
+  const message = appendFor(state, peer.next, peer.probing || isFull ? 0 : maxBatch);
   peer.next += message.entries.length;
-  ctx.send(peer.id, message);
+  sendAsLeader(state, peer.id, message, ctx);
+}
+
+/** Sends the commit index to the followers that keep up, instead of waiting for the next entry or heartbeat. */
+export function announceCommit(state: State, ctx: Ctx): void {
+  for (const peer of state.peers.all)
+    if (!peer.probing && peer.next > lastIndex(state.log)) sendAppend(state, peer, ctx);
+}
+
+/** The part of the log from which the entry at `next` would be sent. */
+function logWith({ log, etcd }: State, next: number): Log {
+  const retained = next > log.snapshotIndex ? undefined : etcd?.retained;
+  return retained ?? log;
 }
 
 function appendFor(state: State, next: number, max: number): Received<Append> {
+  const log = logWith(state, next);
   return {
     kind: 'append',
     term: state.term,
     prevIndex: next - 1,
-    prevTerm: termAt(state.log, next - 1),
-    entries: entriesFrom(state.log, next, max),
+    prevTerm: termAt(log, next - 1),
+    entries: entriesFrom(log, next, max),
     commit: state.commitIndex,
     round: state.round,
     from: state.id,
@@ -100,6 +116,7 @@ const emptyHeartbeat = (state: State): Received<Append> => ({
 /** §7: sends a snapshot to a follower that needs entries that the leader has compacted away. */
 function sendSnapshot(state: State, peer: Peer, ctx: Ctx): void {
   ctx.count('snapshots-sent');
+  const reason = `${lastIndex(state.log) + 1 - peer.next} log entries behind`;
   peer.snapshotRound = Math.max(1, state.round);
   peer.probing = true;
   peer.refused = Infinity;
@@ -108,6 +125,7 @@ function sendSnapshot(state: State, peer: Peer, ctx: Ctx): void {
     kind: 'installSnapshot',
     term: state.term,
     snapshot: state.snapshot,
+    bulk: { name: 'snapshot', reason, data: state.snapshot.data },
     round: state.round,
   };
   ctx.send(peer.id, message);
@@ -216,17 +234,20 @@ export function backUp(state: State, peer: Peer, refusal: AppendReply): void {
   peer.probing = true;
 }
 
-/** Whether a refusal is out of date, because the leader has since moved `next` back or `match` past the refused index. */
+/** Whether the leader has sent a snapshot since a refusal, or has moved `next` back or `match` past the refused index. */
 export const isStaleRefusal = (peer: Peer, refusal: AppendReply): boolean =>
-  refusal.index <= peer.match || refusal.index >= peer.next;
+  peer.snapshotRound > 0 || refusal.index <= peer.match || refusal.index >= peer.next;
 
-/** Updates the leader's list of peers, so that it contains exactly the other voters and the given learners. */
+/** Updates the leader's list of peers, so that it contains exactly the other members and the given learners. */
 export function trackPeers(state: State, learners: readonly NodeId[], ctx: Ctx): void {
   const config: Config = configOf(state);
   for (const id of ctx.members) {
     const wanted =
       id !== state.id &&
-      (config.voters.includes(id) || config.outgoing.includes(id) || learners.includes(id));
+      (config.voters.includes(id) ||
+        config.outgoing.includes(id) ||
+        config.learners?.includes(id) ||
+        learners.includes(id));
     if (!wanted) state.peers.delete(id);
     else if (!state.peers.has(id)) {
       const next = lastIndex(state.log) + 1;
