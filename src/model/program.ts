@@ -1,7 +1,7 @@
 /**
  * The interface between the simulator and a program, which is real code that runs as a node or as a client's driver.
  *
- * A {@link Machine} offers what an operating system would: clocks, timers, host names and TCP connections.
+ * A {@link Machine} offers what an operating system would: clocks, timers, a disk, host names and TCP connections.
  * `sim/programs` implements it, and `host/programs` runs JavaScript on it.
  */
 import type { Json } from '../kernel/json.js';
@@ -60,6 +60,22 @@ export type Address =
       readonly operations: readonly string[] | undefined;
     };
 
+/** What a program does to a file or a folder. Bytes are strings with one character per byte. */
+export type FileEdit =
+  | { readonly kind: 'creation' | 'removal' | 'attributes' }
+  | { readonly kind: 'rename'; readonly to: string }
+  | { readonly kind: 'truncation'; readonly size: number }
+  | { readonly kind: 'write'; readonly position: number; readonly bytes: string };
+
+/** An edit with its file, and the attributes that the file has afterwards. */
+export type FileChange = FileEdit & {
+  /** The number of the file, which a rename does not change. */
+  readonly file: number;
+  readonly path: string;
+  readonly mode: number;
+  readonly modifiedMs: number;
+};
+
 /** The operating system of one node, from its start to its next crash. After the crash, its methods have no effect. */
 export interface Machine {
   /** The node's host name, such as `web-2`. */
@@ -78,6 +94,13 @@ export interface Machine {
   after(delay: Duration, run: () => void): void;
   /** Tells hunts about the length of a timer, so that they can generate faults that outlast it. */
   noteTimer(length: Duration): void;
+  /** The changes of files that the node's disk has kept, the oldest first. */
+  fileChanges(): readonly FileChange[];
+  changeFile(change: FileChange): void;
+  /** Makes a file durable. A blocking sync takes no time, because an event cannot wait. */
+  syncFile(file: number, isBlocking: boolean, done: () => void): void;
+  /** The name of a node in the log, such as `web/2`. */
+  nameOf(node: NodeId): string;
   /** The name of a group resolves to a random member if it runs a program. Returns `undefined` for an unknown name. */
   resolve(host: string): Address | undefined;
   /** Opens a connection. Data that is written before the handshake ends is sent afterwards. */
@@ -168,6 +191,8 @@ export interface LoggedSql {
 export interface LogLine {
   /** What the node does, without its name, as in `receives GET /items/3`. */
   readonly text: string;
+  /** The text with all of the content that `text` shortens. A trace shows it. */
+  readonly wholeText?: string;
   /**
    * A `detail` of a driver is left out of a counterexample, and `output` is what a program prints. An `effect` is a
    * command that a store runs, a `failure` is a call that ends without a response, and an `exception` is an uncaught
@@ -184,6 +209,8 @@ export interface LogLine {
   readonly origin?: Origin | undefined;
   /** The node whose message caused this line. */
   readonly from?: NodeId | undefined;
+  /** The node to which this line sends a message. */
+  readonly to?: NodeId | undefined;
   /** Set for a statement that a database runs. A counterexample shows those of each connection side by side. */
   readonly sql?: LoggedSql;
 }

@@ -60,8 +60,8 @@ export interface CaseOutcome {
   readonly expectations: HuntResult['expectations'];
   /** Why the case is inconclusive, if it is. */
   readonly unknown: string | undefined;
-  /** Set if a program did not return. Each such case takes seconds, so the hunt ends. */
-  readonly isHung?: true;
+  /** Set if a program did not return, which takes seconds, or could not start, which no other seed changes. */
+  readonly endsHunt?: true;
   /** See `Evaluation.mistake`. It ends a hunt, but only rules out a candidate of shrinking. */
   readonly mistake?: string;
   readonly uncontrolled?: readonly string[];
@@ -163,7 +163,7 @@ function evaluated(
     failures: distinct(failures),
     expectations,
     unknown,
-    ...(record.aborted === 'hung' && { isHung: true }),
+    ...((record.aborted === 'hung' || cannotStart(record)) && { endsHunt: true }),
     ...(mistake && { mistake }),
     ...(record.uncontrolled && { uncontrolled: record.uncontrolled }),
     ...(record.sqlErrors && { sqlErrors: record.sqlErrors.map(({ text }) => text) }),
@@ -226,3 +226,9 @@ function distinct(failures: readonly Failure[]): readonly Failure[] {
     ({ signature }, i) => failures.findIndex((other) => other.signature === signature) === i,
   );
 }
+
+/** Whether a program needed something that is not simulated, before any fault had an effect or any operation succeeded. */
+const cannotStart = ({ aborted, faults, clients }: RunRecord): boolean =>
+  aborted === 'unsimulated' &&
+  faults.every(({ affected }) => affected === 0) &&
+  clients.every(({ operations }) => operations.every(({ outcome }) => outcome !== 'ok'));

@@ -63,7 +63,7 @@ const withGroup = (scenario: Scenario, name: string, change: Partial<NodeGroup>)
 const withoutCrashesOf = (scenario: Scenario, name: string) =>
   withGroup(scenario, name, { never: ['crash'] });
 
-/** Whether a node of the group writes to its disk. A program has no disk, and stores its data by calling other groups. */
+/** Whether a node of the group writes to its disk. A program may also store its data by calling other groups. */
 function storesData(scenario: Scenario, name: string, models: Models): boolean {
   const worlds: World[] = [];
   simulate(scenario, models, { seed: scenario.seed, steer: (built) => worlds.push(built) });

@@ -81,6 +81,7 @@ export function probeResultsOf(variants: readonly Scenario[], models: Models): P
       if (clock.isWallRead) seen.get(group.name)?.add('wall clock');
     for (const [name, used] of world!.programs?.usage ?? []) {
       const acts = seen.get(name) ?? put(seen, name, new Set());
+      if (used.waitsForDisk) acts.add('sync');
       for (const callee of used.sendsTo) acts.add(`to ${callee}`);
       timers.set(name, new Map([...used.timers].map((length) => [String(length), length])));
     }

@@ -105,7 +105,7 @@ export function createHunt(
       const known = found.find(({ signature }) => signature === failure?.signature);
       if (known !== undefined) known.seeds.push(seed);
       else if (failure !== undefined) found.push({ ...failure, seeds: [seed], outcome });
-      return (found.length > 0 && !all) || outcome.isHung === true;
+      return (found.length > 0 && !all) || outcome.endsHunt === true;
     },
     get done() {
       return done;

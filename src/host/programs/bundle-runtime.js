@@ -7,6 +7,8 @@ const GLOBALS = {
   process: 'globalThis.process',
   'abort-controller': '{ AbortController, AbortSignal }',
 };
+/** The parts of memfs that `node:fs` does not need. */
+const UNUSED = /^(@jsonjoy\.com\/fs-(print|snapshot)|glob-to-regex\.js)$/;
 
 const globals = {
   name: 'globals',
@@ -15,9 +17,12 @@ const globals = {
       path: path.replace('/', ''),
       namespace: 'global',
     }));
+    bundler.onResolve({ filter: /^node:/ }, ({ path }) => ({ path, namespace: 'global' }));
     bundler.onLoad({ filter: /./, namespace: 'global' }, ({ path }) => ({
-      contents: `module.exports = ${GLOBALS[path]};`,
+      contents: `module.exports = ${GLOBALS[path] ?? `globalThis.process.getBuiltinModule('${path}')`};`,
     }));
+    bundler.onResolve({ filter: UNUSED }, ({ path }) => ({ path, namespace: 'unused' }));
+    bundler.onLoad({ filter: /./, namespace: 'unused' }, () => ({ contents: '' }));
   },
 };
 

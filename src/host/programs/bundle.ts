@@ -11,6 +11,7 @@ import { UsageError } from '../../kernel/thrown.js';
 import { rootOf } from '../files/program-files.js';
 import { buildCompiled, compileWithMetadata } from './decorators.js';
 import { type Packages, packageFoldersOf, packagesToSend, viewPathOf } from './packages.js';
+import { requiredIn } from './required.js';
 
 /** Plain data. */
 export interface Bundle {
@@ -157,13 +158,34 @@ const ownFiles = (root: string, sources: readonly string[]): readonly string[] =
   sources.filter(isOwn).map((path) => resolve(root, path));
 
 /** The first build finds the sources. Only a program with decorators may need a second one. */
-function withMetadata(options: BuildOptions): BuildResult {
+function withMetadata(given: BuildOptions): BuildResult {
   const esbuild: typeof import('esbuild') = createRequire(import.meta.url)('esbuild');
-  const first = withoutMissing(esbuild.buildSync, options);
+  const { result: first, options } = withRequired((each) => withoutMissing(esbuild.buildSync, each), given);
   if (!first.outputFiles!.some(({ text }) => text.includes('__decorateClass('))) return first;
   const compiled = compileWithMetadata(ownFiles(options.absWorkingDir!, Object.keys(first.metafile!.inputs)));
   if (Object.keys(compiled).length === 0) return first;
   return withoutMissing((each) => buildCompiled(each, compiled), options);
+}
+
+/** Builds again until the bundle has all modules that are loaded through `createRequire`. Each runs on first use. */
+function withRequired(buildSync: (options: BuildOptions) => BuildResult, given: BuildOptions) {
+  let last = { options: given, result: buildSync(given) };
+  for (let known = 0; ; ) {
+    const { text } = last.result.outputFiles!.find(({ path }) => path.endsWith('.js'))!;
+    const found = requiredIn(text, given.absWorkingDir!);
+    if (found.length <= known) return last;
+    known = found.length;
+    // The banner runs before the program, and can name a hoisted function. The last call keeps that in the bundle.
+    const contents = `${given.stdin!.contents} function __loaders() { return { ${found} }; } __loaders();`;
+    const banner = { js: '__required.loaders = __loaders;' };
+    const options = { ...given, banner, stdin: { ...given.stdin, contents } };
+    try {
+      last = { options, result: buildSync(options) };
+    } catch {
+      // The program may never load the module that cannot be bundled. If it does, the run is inconclusive.
+      return last;
+    }
+  }
 }
 
 /**

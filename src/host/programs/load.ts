@@ -37,7 +37,7 @@ export function loadProgram({ path, url }: ModuleFile): AnyModel | string {
 
 /** Compiles the code once. All contexts share its bytecode. */
 const programOf = cached((bundle: Bundle): Program => {
-  const parameters = '__exports, __builtin, __metas, require';
+  const parameters = '__exports, __builtin, __metas, require, __required';
   const source = `(async function (${parameters}) {"use strict";\n${bundle.code}\n})`;
   const code = {
     bundle,

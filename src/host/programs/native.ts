@@ -12,8 +12,9 @@ import { posix } from 'node:path';
 import querystring from 'node:querystring';
 import url from 'node:url';
 import util from 'node:util';
-import { brotliDecompressSync, gunzipSync, inflateRawSync, inflateSync } from 'node:zlib';
+import { brotliDecompressSync, gunzipSync, inflateRawSync, inflateSync, unzipSync } from 'node:zlib';
 import { methods } from 'http-parser-js';
+import { deflate, deflateRaw, gzip } from 'pako';
 import { put } from '../../kernel/collect.js';
 import { pow } from '../../kernel/math/pow.js';
 import { bytesOf, dateOf, parserOf } from './http/wire.js';
@@ -31,7 +32,17 @@ export const native = {
   parsedUrl,
   http: { parserOf, bytesOf, dateOf, methods, STATUS_CODES },
   net: { isIP, isIPv4, isIPv6 },
-  zlib: { brotliDecompressSync, gunzipSync, inflateRawSync, inflateSync },
+  zlib: {
+    // The output of Node's own compression depends on its version and on the processor.
+    compress: { deflate, deflateRaw, gzip },
+    decompress: {
+      brotliDecompress: brotliDecompressSync,
+      gunzip: gunzipSync,
+      inflate: inflateSync,
+      inflateRaw: inflateRawSync,
+      unzip: unzipSync,
+    },
+  },
   isBuiltin,
   assert,
   path: posix,

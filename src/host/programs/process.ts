@@ -19,6 +19,7 @@ import {
 } from '../../model/program.js';
 import { type Bundle, isOwn } from './bundle.js';
 import { Creations, stopWatchingPromises } from './creations.js';
+import { diskOf } from './disk.js';
 import { FileView } from './file-view.js';
 import { Gaps } from './gaps.js';
 import { HttpClient } from './http/client.js';
@@ -29,7 +30,7 @@ import { native } from './native.js';
 import { Network } from './network.js';
 import { type LookUp, viewPathOf } from './packages.js';
 import { Realm } from './realm.js';
-import type { Guest, Host } from './runtime/host.js';
+import type { Guest, Host, HostDisk } from './runtime/host.js';
 import type { Stacks } from './stacks.js';
 import { stores } from './stores.js';
 import { Timers } from './timers.js';
@@ -54,6 +55,7 @@ export class Process implements RunningProgram, Host {
   readonly missing: readonly string[];
   readonly located: readonly string[];
   readonly files: FileView;
+  readonly disk: HostDisk;
   readonly client: HttpClient;
   readonly server: HttpServer;
   readonly network: Network;
@@ -82,7 +84,9 @@ export class Process implements RunningProgram, Host {
     this.missing = code.bundle.missing;
     this.located = code.bundle.located;
     this.files = new FileView(files, code.packages);
-    this.timers = new Timers(machine, (id) => this.turn((guest) => guest.fire(id)));
+    const fire = (id: number) => this.turn((guest) => guest.fire(id));
+    this.timers = new Timers(machine, fire);
+    this.disk = diskOf(machine, fire);
     this.client = new HttpClient(this);
     this.server = new HttpServer(this);
     this.network = new Network(this, () => this.startAccepting());

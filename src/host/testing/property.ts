@@ -172,14 +172,14 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
   const unknown: CaseOutcome[] = [];
   let found: { failure: Failure; drawn: Shrunk['drawn']; notRepeated: NotRepeated | undefined } | undefined;
   let isSame = (_: Scenario) => true;
-  /** Set after an endless loop. Each further case would take seconds. */
-  let isHung = false;
+  /** See `CaseOutcome.endsHunt`. */
+  let endsHunt = false;
   let successes: readonly Success[] = [];
   let tried = 0;
   let operations = 0;
 
   const evaluateFirst = (drawn: Case): void => {
-    if (isHung) return;
+    if (endsHunt) return;
     const { scenario, models } = drawn;
     const outcome = runCase(scenario, models);
     if (outcome.mistake) throw new UsageError(outcome.mistake);
@@ -198,7 +198,7 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
       throw new Error(failure.signature);
     }
     if (outcome.unknown !== undefined) unknown.push(outcome);
-    isHung = outcome.isHung === true;
+    endsHunt = outcome.endsHunt === true;
     // Rerun each case to see which expectations checked an operation, until all of them have checked at least one.
     if (untested.size === 0) return;
     const run = runScenario(drawn);

@@ -4,6 +4,7 @@ import type { Failure, NodeId, RequestSpec } from '../../model/message.js';
 import type {
   Accept,
   Address,
+  FileChange,
   LogLine,
   Machine,
   Origin,
@@ -14,8 +15,10 @@ import type {
 import { tcpServer } from '../../model/tcp-server.js';
 import { type Node, ownSession } from '../world/node.js';
 import type { ProgramHooks, Usage } from '../world/program-hooks.js';
+import { noteSlowed } from '../world/slowness.js';
 import { failureOf } from '../world/work.js';
 import type { World } from '../world/world.js';
+import type { NodeFiles } from './files.js';
 import type { End, Owner, Sockets } from './sockets.js';
 
 /** A line of a node's log, with its place in the run. */
@@ -35,6 +38,7 @@ export interface Platform {
   aborted: ProgramHooks['aborted'];
   /** Returns the nodes that a host name stands for. */
   lookUp(host: string): readonly NodeId[] | undefined;
+  filesOf(node: Node): NodeFiles;
   exited(node: Node): void;
 }
 
@@ -42,6 +46,8 @@ export const hostName = ({ name }: Node): string => name.replace('/', '-').toLow
 
 const LOCAL = ['localhost', '127.0.0.1', '[::1]'];
 const TIMERS_MAX = 16;
+/** The disk keeps every write of a run in memory. */
+const WRITTEN_MB_MAX = 256;
 /** A long timeout, so that a call through a proxy ends when the program's own HTTP client gives up. */
 const VIA_PROXY = { timeout: 300 * SECOND };
 
@@ -97,6 +103,38 @@ export class NodeMachine implements Machine, Owner {
     this.origin = origin;
     this.platform.active = this;
     event();
+  }
+
+  fileChanges(): readonly FileChange[] {
+    return this.platform.filesOf(this.node).changes();
+  }
+
+  changeFile(change: FileChange): void {
+    const files = this.platform.filesOf(this.node);
+    if (this.isAlive) files.add(change);
+    if (files.bytes > WRITTEN_MB_MAX * 1e6) this.giveUp(`writes more than ${WRITTEN_MB_MAX} MB to its disk`);
+  }
+
+  syncFile(file: number, isBlocking: boolean, done: () => void): void {
+    if (!this.isAlive) return;
+    const { node, platform } = this;
+    const { now } = platform.world.kernel;
+    const complete = platform.filesOf(node).startSync(file);
+    const finish = () => {
+      complete();
+      done();
+    };
+    if (isBlocking) finish();
+    else {
+      this.usage.waitsForDisk = true;
+      if (node.slowness !== 1) noteSlowed(node);
+      const at = node.disk.startSync(now, node.slowness);
+      if (at !== Infinity) this.after(at - now, finish);
+    }
+  }
+
+  nameOf(node: NodeId): string {
+    return this.platform.world.nodes[node]!.name;
   }
 
   resolve(host: string): Address | undefined {

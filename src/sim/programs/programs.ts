@@ -15,6 +15,7 @@ import { exitIn } from '../world/exit.js';
 import type { Node } from '../world/node.js';
 import type { ProgramHooks, Usage } from '../world/program-hooks.js';
 import type { World } from '../world/world.js';
+import { NodeFiles } from './files.js';
 import { hostName, type Logged, NodeMachine, type Platform } from './machine.js';
 import { Sockets } from './sockets.js';
 
@@ -45,6 +46,7 @@ export class Programs implements ProgramHooks, Platform {
   private seed: number | undefined;
   private readonly started = new Map<NodeId, Started>();
   private readonly servers = new Map<NodeId, NodeMachine>();
+  private readonly files = new Map<NodeId, NodeFiles>();
   private readonly hosts = new Map<string, readonly NodeId[]>();
   private readonly exit: ReturnType<typeof exitIn>;
 
@@ -145,7 +147,11 @@ export class Programs implements ProgramHooks, Platform {
     const { name } = node.group;
     const usage = this.usage.get(name) ?? put(this.usage, name, { timers: new Set(), sendsTo: new Set() });
     const machine = new NodeMachine(this, node, env, usage);
-    if (node.incarnation > 0) machine.log({ text: 'restarts with empty memory', level: 'lifecycle' });
+    if (node.incarnation > 0 && machine.isLogging)
+      machine.log({
+        text: `restarts with empty memory${this.files.get(node.id)?.lossText() ?? ''}`,
+        level: 'lifecycle',
+      });
     return machine;
   }
 
@@ -189,12 +195,19 @@ export class Programs implements ProgramHooks, Platform {
     return this.hosts.get(host);
   }
 
+  filesOf({ id, disk }: Node): NodeFiles {
+    return this.files.get(id) ?? put(this.files, id, new NodeFiles(disk));
+  }
+
   exited(node: Node): void {
+    // The operating system outlives the process, and writes its files to the disk.
+    this.files.get(node.id)?.startSync()();
     if (node.group.model === undefined) this.started.delete(node.id);
     else this.exit(node.id, RESTART_DELAY);
   }
 
-  crashed({ id }: Node): void {
+  crashed({ id, name }: Node, isTorn: boolean): void {
+    this.files.get(id)?.crash(isTorn ? this.world.stream(`files/${name}`) : undefined);
     const machine = this.machineOf(id);
     if (machine === undefined) return;
     if (machine.isAlive) machine.origin = undefined;

@@ -92,7 +92,7 @@ export function crash(world: LifecyclePort, node: Node, keep: number, mark = 'cr
   world.work.crashed(node);
   world.network.transfers?.crashed(node.id);
   world.pipes?.crashed(node);
-  world.programs?.crashed(node);
+  world.programs?.crashed(node, keep > 0);
   world.callers.crash(node);
   world.work.sessions?.crashed(node);
   world.stations.crash(node);

@@ -11,6 +11,7 @@ import type { Node } from './node.js';
 export interface Usage {
   readonly timers: Set<Duration>;
   readonly sendsTo: Set<string>;
+  waitsForDisk?: true;
 }
 
 export interface ProgramHooks {
@@ -22,7 +23,8 @@ export interface ProgramHooks {
   lost(to: NodeId, message: Message): void;
   /** Passes a message of the call engine to the sender's driver. Returns false if it must go over the network. */
   drives(from: NodeId, to: NodeId, message: Message): boolean;
-  crashed(node: Node): void;
+  /** With `isTorn`, a part of the unsynced writes may survive. */
+  crashed(node: Node, isTorn: boolean): void;
   /** The machine that ran last. */
   readonly active: { readonly node: Node; readonly origin: Origin | undefined } | undefined;
   /** Shrinking observes the writes to connections. */

@@ -41,6 +41,26 @@ test('socket.io loses a message in a reconnect, unless the server sends it again
   expect(hunt(`${args} --set nodes.chat.env.CATCH_UP=true`).code).toBe(0);
 });
 
+test('a rename loses a write, unless both the file and its folder are synced', () => {
+  const withSync = (sync: string) =>
+    hunt(`rename.yaml --runs ${effort(40, 500)} --set nodes.store.env.SYNC=${sync}`);
+  const lost = (what: string) => ({
+    code: 1,
+    text: expect.stringContaining(`has lost the unsynced ${what}`),
+  });
+  expect(withSync('nothing')).toMatchObject(lost(''));
+  expect(withSync('file')).toMatchObject(lost('rename'));
+  expect(withSync('folder')).toMatchObject(lost('write'));
+  expect(withSync('both').code).toBe(0);
+});
+
+test('a hunt ends at once if its program cannot start', () => {
+  writeFileSync(inProject('fork.mjs'), "import { fork } from 'node:child_process'; fork('x');");
+  const scenario = readFileSync(inProject('rename.yaml'), 'utf8');
+  writeFileSync(inProject('fork.yaml'), scenario.replace('rename/server.ts', 'fork.mjs'));
+  expect(hunt('fork.yaml --runs 100').text).toMatch(/\b1 (seed|run)\b.*child_process.fork/);
+});
+
 test('the race in the express service is found, and its fix passes', () => {
   const { code, text } = hunt(effort('express.yaml --no-shrink', 'express.yaml'));
   expect(text).toMatch(/web\/\d gets 200 \w+ for GET db\/\d \(delayed by/);

@@ -150,3 +150,16 @@ test('only a scenario with programs loads esbuild and the code that runs them', 
     ),
   ).toEqual([]);
 });
+
+test('a trace shows a whole WebSocket frame with its peer', () => {
+  const frame = `${'.'.repeat(200)}end`;
+  write({
+    'frames.yaml': '{ duration: 100ms, nodes: { peer: { code: ./frames.mjs, count: 2 } } }',
+    'frames.mjs': `import { WebSocket, WebSocketServer } from 'ws';
+      new WebSocketServer({ port: 80 });
+      if (process.env.HOSTNAME === 'peer-1') new WebSocket('ws://peer-2').on('open', function () { this.send('${frame}'); });`,
+  });
+  const { stdout } = foretell('replay', 'frames.yaml', '--trace');
+  expect(stdout).toContain(`peer/1  sends ${frame} to peer/2`);
+  expect(stdout).toContain(`peer/2  receives ${frame} from peer/1`);
+});

@@ -40,16 +40,10 @@ const STUBS = {
   'dns/promises.Resolver#': `${OF_RESOLVERS} cancel setLocalAddress`,
   'dns/promises.': OF_DNS,
   'events.': 'EventEmitterAsyncResource getEventListeners on',
-  'fs.': `Dir Dirent FileReadStream FileWriteStream ReadStream Stats WriteStream appendFile
-    appendFileSync chmod chmodSync chown chownSync copyFile copyFileSync cp cpSync
-    createWriteStream fchmod fchmodSync fchown fchownSync fdatasync fdatasyncSync fsync
-    fsyncSync ftruncate ftruncateSync futimes futimesSync lchown lchownSync link linkSync
-    lutimes lutimesSync mkdir mkdirSync mkdtemp mkdtempSync openAsBlob opendir opendirSync
-    readv readvSync rename renameSync rm rmSync rmdir rmdirSync statfs statfsSync symlink
-    symlinkSync truncate truncateSync unlink unlinkSync unwatchFile utimes utimesSync watch
-    watchFile writeFile writeFileSync writev writevSync`,
-  'fs/promises.': `appendFile chmod chown copyFile cp lchmod lchown link lutimes mkdir mkdtemp opendir rename
-    rm rmdir statfs symlink truncate unlink utimes watch writeFile`,
+  'fs.': `Dir Dirent FileReadStream FileWriteStream ReadStream Stats WriteStream cp cpSync lchown lchownSync
+    lutimes lutimesSync openAsBlob opendir opendirSync statfs statfsSync symlink symlinkSync unwatchFile
+    watch watchFile`,
+  'fs/promises.': 'cp lchmod lchown lutimes opendir statfs symlink watch',
   'http.': 'setMaxIdleHTTPParsers',
   'http.ServerResponse#': 'writeEarlyHints writeHeader writeProcessing',
   'https.Server#': 'addContext getTicketKeys setOptions setSecureContext setTicketKeys',

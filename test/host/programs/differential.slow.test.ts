@@ -11,6 +11,7 @@ test.each<[suite: string, server?: string]>([
   ['web-classes'],
   ['modules'],
   ['files'],
+  ['writing'],
   ['upgrades'],
   ['fetch', 'server'],
   ['middleware', 'middleware'],

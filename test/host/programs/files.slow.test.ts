@@ -102,3 +102,17 @@ test('a worker gets the same result, or stops at a file that was not sent', () =
   );
   expect([printed, record.aborted]).toEqual([local.printed.slice(0, 3), 'unsimulated']);
 });
+
+test('createRequire loads a literal name when it is called, and shares the module with import', () => {
+  const { printed } = run(scenario(), {
+    'src/late.cjs':
+      "console.log('late'); exports.inner = require('module').createRequire(__filename)('./inner.cjs');",
+    'src/inner.cjs': 'module.exports = 7;',
+    'src/web.mjs': `import { createRequire } from 'node:module'; import greeter from 'greeter';
+      const require = createRequire(import.meta.url);
+      console.log(createRequire(import.meta.url)('greeter') === greeter);
+      console.log(require('./late.cjs').inner);
+      try { require('not-installed'); } catch (e) { console.log(e.code); }`,
+  });
+  expect(printed).toEqual(['true', 'late', '7', 'MODULE_NOT_FOUND']);
+});

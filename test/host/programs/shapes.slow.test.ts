@@ -13,7 +13,7 @@ const { folder, write, simulated, real } = comparison();
 /** The runtime can be loaded only inside a program's context, so the names come from its source. */
 const SOURCE = readFileSync(join(ROOT, 'src/host/programs/runtime/modules/index.ts'), 'utf8');
 const TABLE = /^const MODULES.*?^};/ms.exec(SOURCE)![0];
-/** These have only a few functions that packages call when they load. All their other exports are stubs. */
+/** These have only a few functions. All their other exports are stubs. */
 const MOSTLY_STUBS = ['module', 'v8', 'zlib'];
 const MODULES = [...[...TABLE.matchAll(/^ {2}'?(\w[\w/]*)/gm)].map(([, name]) => name!), 'process'].filter(
   (name) => !MOSTLY_STUBS.includes(name),
@@ -58,7 +58,7 @@ test('the comparison notices each kind of planted difference, and only those', (
     url.URL.prototype.constructor = Object;
     delete net.Server.prototype.unref;
     delete os.type;
-    Object.assign(os, { EOL: 10, arch: fs.writeFileSync, planted: 1 })`;
+    Object.assign(os, { EOL: 10, arch: fs.symlinkSync, planted: 1 })`;
   const known = new Map(differences());
   const planted = differencesOf(shapesFrom(simulated, 'planted', change), nodes()).filter(
     ([path, kind]) => known.get(path) !== kind,

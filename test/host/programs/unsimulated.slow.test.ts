@@ -24,17 +24,17 @@ ${code};
 } catch {} return Response.json(null); };`,
 });
 
-const FS = handling("writeFileSync('x')", "import { writeFileSync } from 'node:fs';");
+const FS = handling("symlinkSync('x')", "import { symlinkSync } from 'node:fs';");
 
 test.each([
-  ['fs.writeFileSync', "fs.writeFileSync('x')", "import fs from 'fs';"],
-  ['fs/promises.writeFile', "await fs.promises.writeFile('x')", "import fs from 'node:fs';"],
-  ['fs/promises.writeFile', "await (await import('node:fs/promises')).writeFile('x')", ''],
+  ['fs.symlinkSync', "fs.symlinkSync('x')", "import fs from 'fs';"],
+  ['fs/promises.symlink', "await fs.promises.symlink('x')", "import fs from 'node:fs';"],
+  ['fs/promises.symlink', "await (await import('node:fs/promises')).symlink('x')", ''],
   ['child_process.execSync', "execSync('true')", "import { execSync } from 'node:child_process';"],
   ['a Unix domain socket', "net.connect('/run/x')", "import * as net from 'node:net';"],
   ['http2.connect', "require('http2').connect('http://web')", ''],
   ['worker_threads.Worker', "new Worker('x')", "import { Worker } from 'node:worker_threads';"],
-  ['fs.open for writing', "fs.openSync('x', 'w')", "import fs from 'fs';"],
+  ['changes /app/x, but only /data is writable', "fs.openSync('x', 'w')", "import fs from 'fs';"],
   ['a computed name to load hono', "await import(['hono'].join())", ''],
   ['a computed name to load ./own.js', "await import(['./own.js'].join())", ''],
   ['connects to example.com', "await fetch('https://example.com')", ''],
@@ -142,7 +142,7 @@ test.each([['run'], ['hunt', '--runs', '3']])(
     write({ ...FS, 's.yaml': SCENARIO });
     const { status, stdout } = start();
     expect(stdout.replace(/\s+/g, ' ')).toContain(
-      'web uses fs.writeFileSync, which is not simulated (at web.ts:3:1)',
+      'web uses fs.symlinkSync, which is not simulated (at web.ts:3:1)',
     );
     expect(status).toBe(2);
     write(handling(''));

@@ -70,10 +70,10 @@ export function writeLog(
         if (isOfKey(step) && !isLogged && !onlyCarriesBytes(step))
           print(step.at, name, () => stepText(step, { nodes: world.nodes, evidence }), world);
       },
-      log({ at, node, text, origin }, world) {
+      log({ at, node, text, wholeText = text, origin }, world) {
         const isWanted = filter.keys.length === 0 || filter.keys.includes(String(origin?.key));
         if (isWanted && at >= filter.from && at <= filter.to)
-          print(at, world.nodes[node]!.name, () => text, world);
+          print(at, world.nodes[node]!.name, () => wholeText, world);
       },
     },
   });

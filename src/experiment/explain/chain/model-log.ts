@@ -16,10 +16,7 @@ import { lostText } from './losses.js';
 import { eventText } from './step-text.js';
 
 /** A line of a program or of a model. */
-export interface Line extends Logged {
-  /** The node to which a model sends its message. */
-  readonly to?: NodeId;
-}
+export type Line = Logged;
 
 /** A request of a program to a model. */
 interface Call {

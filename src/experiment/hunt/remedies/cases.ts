@@ -59,7 +59,11 @@ export async function runSeries(
   let events = 0;
   for await (const { outcome } of runAll('case', work, runner)) {
     const own = all[runs++]!;
-    if (outcome.kind === 'lost' || outcome.isHung || outcome.failures.some((each) => counts(each.signature)))
+    if (
+      outcome.kind === 'lost' ||
+      outcome.endsHunt ||
+      outcome.failures.some((each) => counts(each.signature))
+    )
       failed.push(own);
     if (outcome.kind === 'case') {
       outcomes.push(outcome);

@@ -1,5 +1,4 @@
 /** Describes the frames of a WebSocket connection for the log (RFC 6455, section 5.2). */
-import { clipped } from './wire.js';
 
 const TEXT = 1;
 const NAMES: Readonly<Record<number, string>> = { 8: 'close', 9: 'ping', 10: 'pong' };
@@ -20,7 +19,7 @@ export function frameReader(receive: (description: string) => void): (bytes: str
       const payload = unread.subarray(start, start + length).map((byte, i) => byte ^ (mask[i % 4] ?? 0));
       const type = unread[0]! & 0x7f;
       unread = unread.subarray(start + length);
-      receive(type === TEXT ? clipped(Buffer.from(payload).toString()) : (NAMES[type] ?? `${length} bytes`));
+      receive(type === TEXT ? Buffer.from(payload).toString() : (NAMES[type] ?? `${length} bytes`));
     }
   };
 }

@@ -5,7 +5,7 @@
 import type { NodeId } from '../../../model/message.js';
 import type { Machine } from '../../../model/program.js';
 import { frameReader } from './frames.js';
-import { bodyForLog, type Head, headerOf, messageParser, type Parser } from './wire.js';
+import { bodyForLog, type Head, headerOf, messageParser, type Parser, quoting } from './wire.js';
 
 const REQUEST_LINE = /^[A-Z-]+ \S+ HTTP\/1/;
 
@@ -33,7 +33,12 @@ export class Tap {
   }
 
   closed(): void {
-    if (this.frames) this.machine.log({ text: 'closes a WebSocket', level: 'normal' });
+    if (this.frames)
+      this.machine.log({
+        text: `closes its WebSocket to ${this.machine.nameOf(this.peer())}`,
+        to: this.peer(),
+        level: 'normal',
+      });
     for (const { name } of this.pending)
       this.machine.log({
         text: `closes the connection of ${name}${this.isClient ? ' without a response' : ''}`,
@@ -56,12 +61,14 @@ export class Tap {
     const { machine } = this;
     this.isHttp = false;
     if (protocol?.toLowerCase() !== 'websocket') return;
+    const peer = this.peer();
+    const name = machine.nameOf(peer);
     this.frames = {
       sent: frameReader((frame) =>
-        machine.log({ text: `sends ${frame} on a WebSocket`, level: 'normal', isMessage: true }),
+        machine.log({ ...quoting('sends', frame, `to ${name}`), to: peer, level: 'normal', isMessage: true }),
       ),
       received: frameReader((frame) =>
-        machine.log({ text: `receives ${frame} on a WebSocket`, level: 'detail', from: this.peer() }),
+        machine.log({ ...quoting('receives', frame, `from ${name}`), level: 'detail', from: peer }),
       ),
     };
     this.read(rest, false);

@@ -1,6 +1,8 @@
 /** HTTP/1.1 on the wire. Bytes are strings with one character per byte, and headers are lists of names and values. */
+
 import { STATUS_CODES } from 'node:http';
 import { HTTPParser, methods } from 'http-parser-js';
+import type { LogLine } from '../../../model/program.js';
 
 /** Names in lower case, each followed by its value. */
 export type HeaderList = readonly string[];
@@ -204,6 +206,16 @@ export function clipped(text: string): string {
   const line = text.replace(/\s+/g, ' ').trim();
   return line.length > SHOWN_MAX ? `${line.slice(0, SHOWN_MAX)}…` : line;
 }
+
+/** The texts of a log line that quotes some content. */
+export const quoting = (
+  verb: string,
+  content: string,
+  rest: string,
+): Pick<LogLine, 'text' | 'wholeText'> => ({
+  text: `${verb} ${clipped(content)} ${rest}`,
+  wholeText: `${verb} ${content.replace(/\s+/g, ' ').trim()} ${rest}`,
+});
 
 /** A body for the log, with a leading space unless it is empty. */
 export const bodyForLog = (bytes: string): string => (bytes === '' ? '' : ` ${clipped(textOf(bytes))}`);

@@ -1,4 +1,5 @@
 /** `fetch`, with the errors of Node's implementation. The host sends the request and parses the response. */
+
 import type { ReadableStreamDefaultController } from 'node:stream/web';
 import { fill, isStream, readAll, received, type Source, streams, take } from './body.js';
 import { arrayOf, countCall, stop, system, unsupported, withCode } from './border.js';
@@ -13,6 +14,7 @@ import {
   signalOf,
   WITHOUT_BODY,
 } from './messages.js';
+import { converter } from './modules/zlib.js';
 import { URL } from './url.js';
 
 interface Outgoing {
@@ -30,6 +32,7 @@ interface Exchange {
   reject(error: unknown): void;
   abort(): void;
   /** Set once a response has arrived whose body is incomplete. */
+  decompress?: ReturnType<typeof converter>;
   controller?: ReadableStreamDefaultController<Uint8Array>;
 }
 
@@ -104,6 +107,12 @@ function end(id: number, error: unknown): void {
   else exchange.controller.error(error);
 }
 
+const CODINGS = new Map<unknown, Parameters<typeof converter>[0]>([
+  ['gzip', 'gunzip'],
+  ['deflate', 'inflate'],
+  ['br', 'brotliDecompress'],
+]);
+
 export function fetchResponse(
   id: number,
   status: number,
@@ -112,7 +121,11 @@ export function fetchResponse(
   bytes: string,
   isComplete: boolean,
 ): void {
-  const exchange = isComplete ? forget(id)! : exchanges.get(id)!;
+  const coding = headers.find((_, i) => i % 2 === 1 && headers[i - 1]!.toLowerCase() === 'content-encoding');
+  const format = CODINGS.get(coding);
+  const isWhole = isComplete && format === undefined;
+  const exchange = isWhole ? forget(id)! : exchanges.get(id)!;
+  if (format !== undefined) exchange.decompress = converter(format);
   const { method, url, signal, redirected } = exchange.outgoing;
   const response = incomingResponse({
     status,
@@ -122,8 +135,8 @@ export function fetchResponse(
     redirected,
   });
   const hasBody = method !== 'HEAD' && !WITHOUT_BODY.includes(status);
-  fill(response, !hasBody ? null : isComplete ? received(bytes) : streamFor(id, exchange), signal);
-  if (!isComplete) fetchData(id, bytes, false);
+  fill(response, !hasBody ? null : isWhole ? received(bytes) : streamFor(id, exchange), signal);
+  if (!isWhole) fetchData(id, bytes, isComplete);
   exchange.resolve(response);
 }
 
@@ -139,9 +152,14 @@ const streamFor = (id: number, exchange: Exchange): Source =>
   });
 
 export function fetchData(id: number, bytes: string, isComplete: boolean): void {
-  const controller = (isComplete ? forget(id) : exchanges.get(id))?.controller;
-  if (bytes !== '') controller?.enqueue(arrayOf(bytes));
-  if (isComplete) controller?.close();
+  const { controller, decompress } = (isComplete ? forget(id) : exchanges.get(id)) ?? {};
+  try {
+    const chunk = decompress ? new Uint8Array(decompress(arrayOf(bytes))) : arrayOf(bytes);
+    if (chunk.length > 0) controller?.enqueue(chunk);
+    if (isComplete) controller?.close();
+  } catch (cause) {
+    controller?.error(new TypeError('terminated', { cause }));
+  }
 }
 
 /** The name and the message of each cause. */

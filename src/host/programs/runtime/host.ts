@@ -5,10 +5,13 @@
  * settle during a run. The host therefore offers only synchronous functions, and the runtime never hands their objects
  * to the program. Bytes are strings with one character per byte.
  */
+import type { FileChange } from '../../../model/program.js';
 import type { native } from '../native.js';
 
 /** The working directory of every program. */
 export const FOLDER = '/app';
+/** The writable folder, which is on the node's disk. */
+export const DATA = '/data';
 
 /** A file or a folder. `unsent` is a part of a package that a worker has not received. */
 export type Entry =
@@ -31,6 +34,7 @@ export interface Host {
   /** The paths of the modules that ask for their own location. */
   readonly located: readonly string[];
   readonly files: HostFiles;
+  readonly disk: HostDisk;
   readonly client: HostClient;
   readonly server: HostServer;
   readonly network: HostNetwork;
@@ -82,6 +86,14 @@ export interface HostFiles {
   resolve(name: string, from: string): string | undefined;
 }
 
+export interface HostDisk {
+  /** The changes of the writable folder that the disk has kept, the oldest first. */
+  changes(): readonly FileChange[];
+  add(change: FileChange): void;
+  /** Syncs a file, and then fires the callback `id`. Without one, the sync is complete at once. */
+  sync(file: number, path: string, id: number | undefined): void;
+}
+
 export interface HostClient {
   /** Returns false if the host name is unknown. */
   send(id: number, method: string, url: string, headers: HeaderList, body: Content): boolean;
@@ -128,12 +140,16 @@ export type SocketEvent =
   | { readonly kind: 'end' }
   | { readonly kind: 'drained' };
 
+/** Loads the bundled modules that `createRequire` can return. The keys have the form `NAME from PATH`. */
+export type Loaders = Record<string, () => unknown>;
+
 /** The bundled program; see `bundle.ts`. */
 export type Main = (
   exports: (program: Record<string, unknown>) => void,
   builtin: (name: string) => unknown,
   metas: readonly object[],
   require: (name: string) => unknown,
+  required: { loaders?: () => Loaders },
 ) => Promise<void>;
 
 /** The events that the host delivers. None of them throws. */

@@ -137,6 +137,13 @@ class Timeout extends Scheduled {
   }
 }
 
+/** Returns the id with which the host runs a callback when some work is complete. */
+export function completion(callback: Callback, args: unknown[]): number {
+  const due = new Scheduled(callback, args);
+  scheduled.set(due.id, due);
+  return due.id;
+}
+
 export function fire(id: number): void {
   const due = scheduled.get(id);
   if (due === undefined) return;

@@ -6,7 +6,7 @@ import { installGlobals } from './globals.js';
 import type { Guest, Main } from './host.js';
 import { fire, hasTicks, runTicks, uncaught, unhandled } from './loop.js';
 import { builtin } from './modules/index.js';
-import { createRequire } from './modules/require.js';
+import { createRequire, required } from './modules/require.js';
 import { drive, listen, request, requestAborted } from './serve.js';
 
 type Exports = Record<string, unknown>;
@@ -35,7 +35,7 @@ async function run(main: Main, isDriver: boolean): Promise<void> {
     if (!isDriver) listen(exports);
   };
   try {
-    await main(exported, builtin, system.located.map(metaOf), createRequire(builtin));
+    await main(exported, builtin, system.located.map(metaOf), createRequire(builtin), required);
   } catch (error) {
     uncaught(error);
   }

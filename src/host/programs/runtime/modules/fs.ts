@@ -1,291 +1,214 @@
-/** The reading functions of `node:fs`. All files have the same owner, mode and times, and none is a link. */
-import {
-  atBorder,
-  countCall,
-  define,
-  invalidArgument,
-  native,
-  stop,
-  stubs,
-  system,
-  unsupported,
-} from '../border.js';
-import { type Entry, FOLDER } from '../host.js';
-import { timers } from '../loop.js';
-import { standardOutput, USER } from './process.js';
+/** `node:fs`. Each call goes to the writable folder or to the read-only files. Only a sync takes simulated time. */
+import type { Stats } from 'node:fs';
+import { countCall, stop, stubs, system, unsupported } from '../border.js';
+import { DATA } from '../host.js';
+import { completion, timers } from '../loop.js';
+import { createReadStream, createWriteStream } from './file-streams.js';
+import { writeOutput } from './process.js';
+import { absolute, failure, isReadOnly, nameOf, optionsOf, READ_ONLY } from './read-only-files.js';
 
-type Found = Exclude<Entry, { kind: 'unsent' }>;
-type Call = (...args: never[]) => unknown;
+type Call = (...args: unknown[]) => unknown;
 
-interface Options {
-  readonly encoding?: BufferEncoding | null;
-  readonly withFileTypes?: boolean;
-  readonly recursive?: boolean;
-  readonly throwIfNoEntry?: boolean;
-  readonly bigint?: boolean;
-  readonly fd?: number;
-  readonly start?: number;
-  readonly end?: number;
-  readonly highWaterMark?: number;
-}
+const BY_PATH =
+  `access appendFile chmod chown copyFile link lstat mkdir mkdtemp open readdir readFile readlink realpath
+  rename rm rmdir stat truncate unlink utimes writeFile`.split(/\s+/);
+const BY_DESCRIPTOR =
+  'close fchmod fchown fdatasync fstat fsync ftruncate futimes read readv write writev'.split(' ');
+/** These calls also return their buffer. A promise has both results as properties with these names. */
+const RESULTS: Readonly<Record<string, readonly [count: string, buffer: string]>> = {
+  read: ['bytesRead', 'buffer'],
+  readv: ['bytesRead', 'buffers'],
+  write: ['bytesWritten', 'buffer'],
+  writev: ['bytesWritten', 'buffers'],
+};
+/** The flags of Linux. `O_SYNC` includes `O_DSYNC`. */
+const O_ACCMODE = 0o3;
+const O_DSYNC = 0o10000;
+/** memfs lacks these names of `O_APPEND | O_CREAT | O_SYNC`. */
+const FLAGS = new Map<unknown, number>([
+  ['as', 0o4012101],
+  ['as+', 0o4012102],
+]);
 
-interface Range {
-  readonly offset?: number | undefined;
-  readonly length?: number | undefined;
-  readonly position?: number | bigint | null | undefined;
-}
+/** `require` defers memfs until a program uses the writable folder. */
+const disk = (): typeof import('./volume.js') => require('./volume.js');
 
-const ERRORS = {
-  ENOENT: [-2, 'no such file or directory'],
-  EBADF: [-9, 'bad file descriptor'],
-  ENOTDIR: [-20, 'not a directory'],
-  EISDIR: [-21, 'illegal operation on a directory'],
-  EINVAL: [-22, 'invalid argument'],
-} as const;
+const isWritable = (target: unknown): boolean =>
+  typeof target === 'number' ? !isReadOnly(target) : `${absolute(target)}/`.startsWith(`${DATA}/`);
 
-const MODIFIED_MS = Date.UTC(2024, 0, 1);
-const CHUNK_BYTES = 65_536;
+const refuse = (target: unknown): never =>
+  stop(
+    `changes ${typeof target === 'number' ? 'an open file' : absolute(target)}, but only ${DATA} is writable`,
+  );
 
-const opened = new Map<unknown, { readonly entry: Found; position: number }>();
-let nextDescriptor = 3;
-
-const optionsOf = (given: unknown): Options =>
-  typeof given === 'string' ? { encoding: given as BufferEncoding } : (given ?? {});
-
-function failure(code: keyof typeof ERRORS, syscall: string, path?: string): Error {
-  const [errno, text] = ERRORS[code];
-  const error = new Error(`${code}: ${text}, ${syscall}${path === undefined ? '' : ` '${path}'`}`);
-  return Object.assign(error, { errno, code, syscall }, path !== undefined && { path });
-}
-
-function nameOf(path: unknown): string {
-  if (path instanceof URL) return atBorder(() => native.url.fileURLToPath(path.href, { windows: false }));
-  if (typeof path === 'string' || path instanceof Uint8Array) return String(path);
-  throw invalidArgument('path', 'of type string or an instance of Buffer or URL');
-}
-
-const absolute = (path: unknown): string => native.path.resolve(FOLDER, nameOf(path));
-
-function lookUp(path: unknown): Found | undefined {
+/** Makes a call on the file system that has its first argument. */
+function route(name: string, target: unknown, ...args: unknown[]): unknown {
+  if (!isWritable(target)) {
+    const opensToWrite = name === 'open' && args[0] && args[0] !== 'r' && args[0] !== 'rs';
+    return name in READ_ONLY && !opensToWrite ? (READ_ONLY[name] as Call)(target, ...args) : refuse(target);
+  }
   countCall();
-  const entry = path === '' ? undefined : atBorder(() => system.files.lookUp(absolute(path)));
-  return entry?.kind === 'unsent' ? stop(`reads ${absolute(path)}, which is not sent to workers`) : entry;
+  const own = typeof target === 'number' ? target : nameOf(target);
+  return Reflect.get(disk().volume, `${name}Sync`).call(disk().volume, own, ...args);
 }
 
-function find(path: unknown, syscall: string): Found {
-  const entry = lookUp(path);
-  if (entry !== undefined) return entry;
-  const name = nameOf(path);
-  if (lookUp(native.path.dirname(name))?.kind === 'file') throw failure('ENOTDIR', syscall, name);
-  // A search for modules by a pattern would silently find none.
-  if (syscall === 'scandir' && name !== '' && system.hasSources(absolute(path)))
-    unsupported(`a search of its source folder ${absolute(path)}`);
-  const error = failure('ENOENT', syscall, name);
-  system.lacksFile(absolute(path), error.message);
-  throw error;
+/** The file that the current call must sync before it completes. */
+let toSync: { readonly file: number; readonly path: string } | undefined;
+
+function fsync(fd: number): void {
+  if (isWritable(fd)) toSync = disk().fileOf(fd, 'fsync');
 }
 
-function descriptor(fd: unknown, syscall: string) {
-  if (fd === 0 || fd === 1 || fd === 2) unsupported(`fs.${syscall} of a standard stream`);
-  const file = opened.get(fd);
-  if (file === undefined) throw failure('EBADF', syscall);
-  return file;
+function write(name: string, fd: number, ...args: unknown[]): unknown {
+  if (fd === 1 || fd === 2) return writeOutput([args[0] as string].flat());
+  const flags = isWritable(fd) ? disk().fileOf(fd, 'write').flags : 0;
+  if ((flags & O_ACCMODE) === 0) throw failure('EBADF', 'write');
+  const count = route(name, fd, ...args);
+  if (flags & O_DSYNC) fsync(fd);
+  return count;
 }
 
-function contentOf(entry: Found, start = 0, end = Infinity): Buffer {
-  if (entry.kind === 'folder') throw failure('EISDIR', 'read');
-  return Buffer.from(entry.bytes.slice(start, end), 'latin1');
-}
-
-class Typed {
-  readonly #kind: Entry['kind'] | undefined;
-
-  constructor(entry: Entry | undefined) {
-    this.#kind = entry?.kind;
-  }
-
-  isFile(): boolean {
-    return this.#kind === 'file';
-  }
-
-  isDirectory(): boolean {
-    return this.#kind === 'folder';
+function writeFile(byDefault: string, target: unknown, data: unknown, options?: unknown): void {
+  const { flag = byDefault, mode, encoding, flush } = optionsOf(options);
+  const fd = (typeof target === 'number' ? target : perform('open', [target, flag, mode])) as number;
+  try {
+    write('write', fd, typeof data === 'string' ? Buffer.from(data, encoding ?? 'utf8') : data);
+    if (flush) fsync(fd);
+  } finally {
+    if (fd !== target) route('close', fd);
   }
 }
-for (const type of ['SymbolicLink', 'BlockDevice', 'CharacterDevice', 'FIFO', 'Socket'])
-  define(Typed.prototype, { [`is${type}`]: () => false });
 
-function statsOf(entry: Found, options?: Options): Typed {
-  if (options?.bigint) unsupported('the option bigint of fs.stat');
-  const [size, mode] = entry.kind === 'file' ? [entry.bytes.length, 0o100644] : [4096, 0o40755];
-  const { uid, gid } = USER;
-  const times = ['atime', 'mtime', 'ctime', 'birthtime'].map((name) => ({
-    [name]: new Date(MODIFIED_MS),
-    [`${name}Ms`]: MODIFIED_MS,
-  }));
-  const device = { dev: 1, ino: 0, rdev: 0, nlink: 1, blksize: 4096, blocks: Math.ceil(size / 512) };
-  return Object.assign(new Typed(entry), { size, mode, uid, gid }, device, ...times);
-}
-
-const statAs = (syscall: string) => (path: unknown, options?: Options) =>
-  options?.throwIfNoEntry === false && !lookUp(path) ? undefined : statsOf(find(path, syscall), options);
-
-function readdir(path: unknown, given?: unknown): unknown[] {
-  const { withFileTypes, recursive } = optionsOf(given);
-  const { join } = native.path;
-  const found = [];
-  const folders = [''];
-  for (const folder of folders) {
-    const parentPath = folder === '' ? nameOf(path) : join(nameOf(path), folder);
-    const parent = find(parentPath, 'scandir');
-    if (parent.kind === 'file') throw failure('ENOTDIR', 'scandir', parentPath);
-    for (const name of parent.names) {
-      const type = new Typed(withFileTypes || recursive ? lookUp(join(parentPath, name)) : undefined);
-      found.push(
-        withFileTypes ? Object.assign(type, { name, parentPath, path: parentPath }) : join(folder, name),
-      );
-      if (recursive && type.isDirectory()) folders.push(join(folder, name));
-    }
+function rename(from: unknown, to: unknown): void {
+  if (!isWritable(to)) refuse(to);
+  const [source, target] = [from, to].map(
+    (path) => route('stat', path, { throwIfNoEntry: false }) as Stats | undefined,
+  );
+  // memfs would replace anything.
+  if (source && target && source.ino !== target.ino) {
+    if (source.isFile() !== target.isFile())
+      throw failure(source.isFile() ? 'EISDIR' : 'ENOTDIR', 'rename', nameOf(from));
+    if (!target.isFile()) route('rmdir', to);
   }
-  return found;
+  route('rename', from, nameOf(to));
 }
 
-function readFile(path: unknown, options?: unknown): Buffer | string {
-  const file =
-    typeof path === 'number' ? descriptor(path, 'read') : { entry: find(path, 'open'), position: 0 };
-  const content = contentOf(file.entry, file.position);
-  const { encoding } = optionsOf(options);
-  file.position += content.length;
-  return encoding ? content.toString(encoding) : content;
-}
-
-function open(path: unknown, flags?: unknown): number {
-  if (flags && flags !== 'r' && flags !== 'rs') unsupported('fs.open for writing');
-  opened.set(nextDescriptor, { entry: find(path, 'open'), position: 0 });
-  return nextDescriptor++;
-}
-
-function read(fd: number, buffer: unknown, ...range: [(number | Range)?, number?, number?]): number {
-  if (!(buffer instanceof Uint8Array)) return unsupported('fs.read without a Buffer');
-  const [first, second, third] = range;
-  const given: Range = (typeof first === 'object' && first) || {
-    offset: Number(first ?? 0),
-    length: second,
-    position: third,
-  };
-  const { offset = 0, length = buffer.length - offset } = given;
-  const position = Number(given.position ?? -1);
-  const file = descriptor(fd, 'read');
-  const start = position < 0 ? file.position : position;
-  const content = contentOf(file.entry, start, start + length);
-  buffer.set(content, offset);
-  if (position < 0) file.position += content.length;
-  return content.length;
-}
-
-const fstat = (fd: number, options?: Options) => statsOf(descriptor(fd, 'fstat').entry, options);
-const close = (fd: number) => void (descriptor(fd, 'close') && opened.delete(fd));
-
-const BY_PATH: Readonly<Record<string, Call>> = {
-  access: (path: unknown) => void find(path, 'access'),
-  lstat: statAs('lstat'),
-  stat: statAs('stat'),
-  readdir,
-  readFile,
-  realpath: (path: unknown) => find(path, 'lstat') && absolute(path),
-  readlink(path: unknown) {
-    find(path, 'readlink');
-    throw failure('EINVAL', 'readlink', nameOf(path));
-  },
+/** The calls that need more than {@link route}. */
+const OWN: Readonly<Record<string, (...args: never[]) => unknown>> = {
+  fsync,
+  fdatasync: fsync,
+  rename,
+  write: write.bind(null, 'write'),
+  writev: write.bind(null, 'writev'),
+  writeFile: writeFile.bind(null, 'w'),
+  appendFile: writeFile.bind(null, 'a'),
+  open: (path: unknown, flags: unknown, mode: unknown) =>
+    route('open', path, FLAGS.get(flags) ?? flags ?? 'r', mode ?? undefined),
+  link: (from: unknown, to: unknown) => (isWritable(to) ? route('link', from, nameOf(to)) : refuse(to)),
+  copyFile: (from: unknown, to: unknown, mode = 0) =>
+    writeFile(mode & 1 ? 'wx' : 'w', to, route('readFile', from)),
+  read: (fd: number, buffer: unknown, ...range: unknown[]) =>
+    ArrayBuffer.isView(buffer)
+      ? route('read', fd, buffer, ...range)
+      : unsupported('fs.read without a Buffer'),
+  readv: (fd: number, ...args: unknown[]) =>
+    isWritable(fd) ? route('readv', fd, ...args) : unsupported('fs.readv of a read-only file'),
 };
 
-/** The callback runs in a later turn of the event loop, but no simulated time passes. */
+function perform(name: string, [target, ...args]: readonly unknown[]): unknown {
+  toSync = undefined;
+  return name in OWN ? (OWN[name] as Call)(target, ...args) : route(name, target, ...args);
+}
+
+const blocking =
+  (name: string): Call =>
+  (...args) => {
+    const result = perform(name, args);
+    if (toSync) system.disk.sync(toSync.file, toSync.path, undefined);
+    return result;
+  };
+
+/** The call takes effect at once. The callback runs after its sync, or else in a later turn of the event loop. */
 const withCallback =
-  (call: Call) =>
-  (...args: unknown[]): void => {
-    const done = (typeof args.at(-1) === 'function' ? args.pop() : () => {}) as () => void;
+  (name: string): Call =>
+  (...args) => {
+    const done = (typeof args.at(-1) === 'function' ? args.pop() : () => {}) as Call;
     try {
-      timers.setImmediate(done, null, call(...(args as never[])), ...(call === read ? [args[1]] : []));
+      const results = [null, perform(name, args), ...(name in RESULTS ? [args[1]] : [])];
+      if (toSync) system.disk.sync(toSync.file, toSync.path, completion(done, results));
+      else timers.setImmediate(done, ...results);
     } catch (error) {
       timers.setImmediate(done, error);
     }
   };
 
 const withPromise =
-  (call: Call) =>
-  (...args: unknown[]) =>
-    new Promise((resolve, reject) =>
-      withCallback(call)(...args, (error: unknown, value: unknown) =>
-        error ? reject(error) : resolve(value),
+  (name: string) =>
+  async (target: unknown, ...args: unknown[]): Promise<unknown> => {
+    if (
+      (name === 'writeFile' || name === 'appendFile') &&
+      typeof args[0] === 'object' &&
+      !ArrayBuffer.isView(args[0])
+    )
+      args[0] = await joined(args[0] as AsyncIterable<string>, optionsOf(args[1]).encoding ?? undefined);
+    const { fd = target } = Object(target);
+    if (fd === CLOSED) throw failure('EBADF', name);
+    const names = RESULTS[name];
+    return new Promise((resolve, reject) =>
+      withCallback(name)(fd, ...args, (error: unknown, value: unknown) =>
+        error ? reject(error) : resolve(names ? { [names[0]]: value, [names[1]]: args[0] } : value),
       ),
     );
+  };
 
-const readWithPromise = withPromise((...args: Parameters<typeof read>) => ({
-  bytesRead: read(...args),
-  buffer: args[1],
-}));
+async function joined(chunks: AsyncIterable<string>, encoding: BufferEncoding | undefined): Promise<Buffer> {
+  const all = [];
+  for await (const chunk of chunks) all.push(Buffer.from(chunk, encoding));
+  return Buffer.concat(all);
+}
 
-const handleOf = (fd: number) => ({
-  ...stubs('FileHandle', 'createReadStream readLines readableWebStream readv sync write writeFile'),
-  fd,
-  read: readWithPromise.bind(null, fd),
-  readFile: withPromise(readFile).bind(null, fd),
-  stat: withPromise(fstat).bind(null, fd),
-  close: withPromise(() => void opened.delete(fd)),
-});
+const CLOSED = -1;
 
-function createReadStream({ Readable }: typeof import('node:stream'), path: unknown, options: Options) {
-  const { end = Infinity, highWaterMark = CHUNK_BYTES, encoding } = options;
-  let { fd, start: position = 0 } = options;
-  const next = () =>
-    contentOf(descriptor(fd, 'read').entry, position, Math.min(position + highWaterMark, end + 1));
-  const stream = new Readable({
-    highWaterMark,
-    ...(encoding && { encoding }),
-    construct: (done) =>
-      withCallback(() => fd ?? open(path))((error: Error | null, result: number) => {
-        fd = result;
-        done(error);
-        if (error) return;
-        stream.emit('open', fd);
-        stream.emit('ready');
-      }),
-    read: () =>
-      withCallback(next)((error: Error | null, chunk: Buffer): unknown => {
-        if (error) return stream.destroy(error);
-        position += chunk.length;
-        return stream.push(chunk.length > 0 ? chunk : null);
-      }),
-  });
-  stream.once('close', () => opened.delete(fd));
-  return Object.assign(stream, { path, close: (done = () => {}) => stream.once('close', done).destroy() });
+function handleOf(fd: unknown): object {
+  const handle: Record<string, unknown> = {
+    ...stubs('FileHandle', 'createReadStream createWriteStream readLines readableWebStream'),
+    fd,
+  };
+  for (const name of [...BY_DESCRIPTOR, 'appendFile', 'readFile', 'writeFile'])
+    handle[name.replace(/^f/, '')] = withPromise(name).bind(null, handle);
+  const close = async () => {
+    if (handle.fd === CLOSED) return;
+    handle.fd = CLOSED;
+    await withPromise('close')(fd);
+  };
+  // esbuild uses the second symbol for `await using` in a context that lacks the first.
+  return Object.assign(handle, { close, [Symbol.asyncDispose ?? Symbol.for('Symbol.asyncDispose')]: close });
 }
 
 function existsSync(path: unknown): boolean {
   try {
-    return lookUp(path) !== undefined;
+    return route('stat', path, { throwIfNoEntry: false }) !== undefined;
   } catch {
     return false;
   }
 }
 
 export const fsPromises = () => ({
-  ...Object.fromEntries(Object.entries(BY_PATH).map(([name, call]) => [name, withPromise(call)])),
-  open: withPromise((path: unknown, flags: unknown) => handleOf(open(path, flags))),
+  ...Object.fromEntries(BY_PATH.map((name) => [name, withPromise(name)])),
+  open: (path: unknown, ...args: unknown[]) => withPromise('open')(path, ...args).then(handleOf),
 });
 
 export function fsModule(builtin: (name: string) => object): object {
-  const calls: Record<string, Call> = {
-    existsSync,
-    exists: (path: unknown, done: () => void) => void timers.setImmediate(done, existsSync(path)),
-    createReadStream: (path: unknown, options: unknown) =>
-      createReadStream(builtin('stream') as never, path, optionsOf(options)),
-  };
-  for (const [name, call] of Object.entries({ ...BY_PATH, open, read, fstat, close }))
-    Object.assign(calls, { [name]: withCallback(call), [`${name}Sync`]: call });
+  const exists: Call = (path, done) => void timers.setImmediate(done as Call, existsSync(path));
+  const calls: Record<string, Call> = { existsSync, exists };
+  for (const [name, create] of Object.entries({ createReadStream, createWriteStream }))
+    calls[name] = (path, options) =>
+      create(builtin('stream') as never, withCallback, path, optionsOf(options));
+  for (const name of [...BY_PATH, ...BY_DESCRIPTOR])
+    Object.assign(calls, { [name]: withCallback(name), [`${name}Sync`]: blocking(name) });
   for (const call of [calls.realpath!, calls.realpathSync!]) Object.assign(call, { native: call.bind(null) });
   const promisified = Symbol.for('nodejs.util.promisify.custom');
-  Object.assign(calls.exists!, { [promisified]: withPromise(existsSync) });
-  Object.assign(calls.read!, { [promisified]: readWithPromise });
-  return { ...calls, ...standardOutput(), promises: builtin('fs/promises') };
+  Object.assign(exists, { [promisified]: (path: unknown) => new Promise((done) => exists(path, done)) });
+  for (const name in RESULTS) Object.assign(calls[name]!, { [promisified]: withPromise(name) });
+  return { ...calls, promises: builtin('fs/promises') };
 }

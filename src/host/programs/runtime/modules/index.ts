@@ -1,6 +1,6 @@
 /** Node's modules. Each export that is not implemented here ends the run as inconclusive when it is called. */
 import { streams } from '../body.js';
-import { atBorder, borrowed, define, defineLazy, native, stub, stubs, system } from '../border.js';
+import { borrowed, define, defineLazy, native, stub, stubs, system } from '../border.js';
 import { FOLDER } from '../host.js';
 import { timers } from '../loop.js';
 import { nodeCrypto } from '../random.js';
@@ -10,6 +10,7 @@ import { bufferModule } from './buffer.js';
 import { eventsModule } from './events.js';
 import { USER } from './process.js';
 import { createRequire } from './require.js';
+import { zlibModule } from './zlib.js';
 
 const words = <Name extends string>(text: string) => text.split(' ') as Name[];
 
@@ -106,16 +107,6 @@ function utilModule() {
     debuglog: () => Object.assign(() => {}, { enabled: false }),
   };
 }
-
-/** Some packages unpack their tables when they load. Compression is left out, because its output depends on the machine. */
-const zlibModule = () =>
-  Object.fromEntries(
-    Object.entries(native.zlib).map(([name, call]) => [
-      name,
-      (data: Uint8Array, options?: object) =>
-        Buffer.from(new Uint8Array(atBorder(() => call(data, options))).buffer),
-    ]),
-  );
 
 function streamModule() {
   builtin('buffer');
@@ -216,7 +207,7 @@ const MODULES: Readonly<Record<string, () => object>> = {
     markAsUncloneable() {},
   }),
   'util/types': () => borrowed(native.util.types, Object.keys(native.util.types) as never[]),
-  zlib: zlibModule,
+  zlib: () => zlibModule(builtin),
 };
 
 const loaded = new Map<string, object>();

@@ -9,11 +9,10 @@ import {
   stub,
   stubs,
   system,
-  unsupported,
 } from '../border.js';
 import { uptime } from '../clock.js';
 import { FOLDER } from '../host.js';
-import { hooks, nextTick, timers } from '../loop.js';
+import { hooks, nextTick } from '../loop.js';
 
 const VERSION = '22.12.0';
 /** An ordinary user, and not root. */
@@ -63,15 +62,10 @@ export const createPerformance = () => ({
 });
 
 /** The part of `node:fs` with which loggers such as pino write to the standard output. */
-export function standardOutput() {
-  const writeSync = (fd: number, data: string | Uint8Array): number => {
-    if (fd !== 1 && fd !== 2) unsupported('fs.write to a file');
-    print('%s', String(data));
-    return native.Buffer.byteLength(data);
-  };
-  const write = (fd: number, data: string | Uint8Array, ...more: unknown[]): void =>
-    void timers.setImmediate(more.at(-1) as () => void, null, writeSync(fd, data));
-  return { write, writeSync };
+export function writeOutput(chunks: readonly (string | Uint8Array)[]): number {
+  const bytes = native.Buffer.concat(chunks.map((chunk) => native.Buffer.from(chunk)));
+  print('%s', String(bytes));
+  return bytes.length;
 }
 
 function hrtime([seconds = 0, nanoseconds = 0]: readonly number[] = []): readonly number[] {

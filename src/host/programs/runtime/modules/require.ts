@@ -1,5 +1,6 @@
 /** `require` for the names that the bundler could not resolve: computed names, absent packages and native addons. */
 import { atBorder, callSites, native, system, unsupported, withCode } from '../border.js';
+import type { Loaders } from '../host.js';
 
 const pathOf = (name: unknown): string =>
   String(name).startsWith('file:')
@@ -7,6 +8,8 @@ const pathOf = (name: unknown): string =>
     : String(name);
 
 const parsed = new Map<string, unknown>();
+/** The bundle sets this before the program starts. */
+export const required: { loaders?: () => Loaders } = {};
 
 /** Without `from`, names are relative to the file that makes the call. */
 export function createRequire(builtin: (name: string) => unknown, from?: unknown) {
@@ -24,10 +27,13 @@ export function createRequire(builtin: (name: string) => unknown, from?: unknown
   }
   function load(name: string): unknown {
     if (native.isBuiltin(name)) return builtin(name.replace('node:', ''));
+    const bundled = required.loaders?.()[`${name} from ${pathOf(from)}`];
+    // A listed JSON file takes precedence over the bundled one.
+    if (bundled && !name.endsWith('.json')) return bundled();
     const path = String(name).endsWith('.node') ? name : resolve(name);
     if (String(path).endsWith('.node')) return loadAddon(name);
     const entry = path.endsWith('.json') ? system.files.lookUp(path) : undefined;
-    if (entry?.kind !== 'file') return unsupported(`a computed name to load ${name}`);
+    if (entry?.kind !== 'file') return bundled ? bundled() : unsupported(`a computed name to load ${name}`);
     if (!parsed.has(path)) parsed.set(path, JSON.parse(native.Buffer.from(entry.bytes, 'latin1').toString()));
     return parsed.get(path);
   }

@@ -1,0 +1,84 @@
+/**
+ * Keeps the changes of a program's files in a log on its node's disk, and decides which of them survive a crash.
+ *
+ * The rules are those of a file system that journals only metadata (Pillai et al., "All File Systems Are Not Created
+ * Equal", OSDI 2014). Changes of names and sizes reach the disk in order, and any sync makes them durable. The contents
+ * of a file become durable only with a sync of that file.
+ */
+import { sumOf } from '../../kernel/collect.js';
+import type { FileChange } from '../../model/program.js';
+import type { NodeDisk } from '../world/disk.js';
+
+/** A crash may replace a write with a part of it. */
+interface Stored {
+  change: FileChange;
+}
+
+const LOG = 'files';
+const NAMED_MAX = 3;
+
+export class NodeFiles {
+  /** The number of bytes written in the whole run. */
+  bytes = 0;
+  /** The changes that a crash can lose, the oldest first. */
+  private readonly unsynced = new Set<Stored>();
+  private atLastCrash: readonly FileChange[] = [];
+
+  constructor(private readonly disk: NodeDisk) {}
+
+  changes(): readonly FileChange[] {
+    return (this.disk.log(LOG) as readonly Stored[]).map(({ change }) => change);
+  }
+
+  add(change: FileChange): void {
+    const stored = { change };
+    this.bytes += lengthOf(stored);
+    this.unsynced.add(stored);
+    this.disk.append(LOG, stored);
+  }
+
+  /** Returns the function that completes a sync of one file, or of all files. It does not cover later changes. */
+  startSync(file?: number): () => void {
+    const upTo = this.disk.writes();
+    const covered = [...this.unsynced].filter(
+      ({ change }) => file === undefined || change.kind !== 'write' || change.file === file,
+    );
+    return () => {
+      this.disk.completeSync(upTo);
+      for (const each of covered) this.unsynced.delete(each);
+    };
+  }
+
+  /**
+   * Cuts the unsynced contents of each file. Without `tear`, nothing of them remains. With it, nothing, a part and
+   * everything are equally likely. The disk itself then drops the end of its log.
+   */
+  crash(tear: (() => number) | undefined): void {
+    const writes = [...this.unsynced].filter((each) => lengthOf(each) > 0);
+    this.atLastCrash = [...this.unsynced].map(({ change }) => change);
+    this.unsynced.clear();
+    for (const file of new Set(writes.map(({ change }) => change.file))) {
+      const own = writes.filter(({ change }) => change.file === file);
+      let kept = tear === undefined ? 0 : Math.floor((3 * tear() - 1) * sumOf(own, lengthOf));
+      for (const stored of own) {
+        const { change } = stored;
+        if (change.kind === 'write' && kept < change.bytes.length)
+          stored.change = { ...change, bytes: change.bytes.slice(0, Math.max(0, kept)) };
+        kept -= lengthOf(stored);
+      }
+    }
+  }
+
+  /** Names the changes that the last crash has lost wholly or in part, as the end of a sentence. */
+  lossText(): string {
+    const kept = new Set(this.changes());
+    const lost = this.atLastCrash.filter((change) => !kept.has(change));
+    const names = [...new Set(lost.map(({ kind, path }) => `${kind} of ${path}`))];
+    const more = names.length > NAMED_MAX ? ` and ${names.length - NAMED_MAX} more` : '';
+    return names.length === 0
+      ? ''
+      : `, and has lost the unsynced ${names.slice(0, NAMED_MAX).join(', ')}${more}`;
+  }
+}
+
+const lengthOf = ({ change }: Stored): number => (change.kind === 'write' ? change.bytes.length : 0);
