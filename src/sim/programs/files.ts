@@ -69,15 +69,12 @@ export class NodeFiles {
     }
   }
 
-  /** Names the changes that the last crash has lost wholly or in part, as the end of a sentence. */
-  lossText(): string {
+  /** Names the changes that the last crash has lost wholly or in part. */
+  losses(): readonly string[] {
     const kept = new Set(this.changes());
-    const lost = this.atLastCrash.filter((change) => !kept.has(change));
-    const names = [...new Set(lost.map(({ kind, path }) => `${kind} of ${path}`))];
-    const more = names.length > NAMED_MAX ? ` and ${names.length - NAMED_MAX} more` : '';
-    return names.length === 0
-      ? ''
-      : `, and has lost the unsynced ${names.slice(0, NAMED_MAX).join(', ')}${more}`;
+    const lost = this.atLastCrash.filter((change) => !kept.has(change) && change.kind !== 'attributes');
+    const names = [...new Set(lost.map(({ kind, path }) => `an unsynced ${kind} of ${path}`))];
+    return names.length > NAMED_MAX ? [...names.slice(0, NAMED_MAX), 'further changes'] : names;
   }
 }
 

@@ -147,11 +147,10 @@ export class Programs implements ProgramHooks, Platform {
     const { name } = node.group;
     const usage = this.usage.get(name) ?? put(this.usage, name, { timers: new Set(), sendsTo: new Set() });
     const machine = new NodeMachine(this, node, env, usage);
-    if (node.incarnation > 0 && machine.isLogging)
-      machine.log({
-        text: `restarts with empty memory${this.files.get(node.id)?.lossText() ?? ''}`,
-        level: 'lifecycle',
-      });
+    if (node.incarnation > 0) machine.log({ text: 'restarts with empty memory', level: 'lifecycle' });
+    if (machine.isLogging)
+      for (const loss of this.files.get(node.id)?.losses() ?? [])
+        machine.log({ text: `has lost ${loss}`, level: 'lifecycle' });
     return machine;
   }
 

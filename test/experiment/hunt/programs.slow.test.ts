@@ -46,7 +46,7 @@ test('a rename loses a write, unless both the file and its folder are synced', (
     hunt(`rename.yaml --runs ${effort(40, 500)} --set nodes.store.env.SYNC=${sync}`);
   const lost = (what: string) => ({
     code: 1,
-    text: expect.stringContaining(`has lost the unsynced ${what}`),
+    text: expect.stringContaining(`has lost an unsynced ${what}`),
   });
   expect(withSync('nothing')).toMatchObject(lost(''));
   expect(withSync('file')).toMatchObject(lost('rename'));

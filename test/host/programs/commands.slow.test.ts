@@ -159,7 +159,8 @@ test('a trace shows a whole WebSocket frame with its peer', () => {
       new WebSocketServer({ port: 80 });
       if (process.env.HOSTNAME === 'peer-1') new WebSocket('ws://peer-2').on('open', function () { this.send('${frame}'); });`,
   });
-  const { stdout } = foretell('replay', 'frames.yaml', '--trace');
+  const args = [join(ROOT, 'dist/bundle/cli.js'), 'replay', 'frames.yaml', '--trace'];
+  const stdout = execFileSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
   expect(stdout).toContain(`peer/1  sends ${frame} to peer/2`);
   expect(stdout).toContain(`peer/2  receives ${frame} from peer/1`);
 });

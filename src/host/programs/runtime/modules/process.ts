@@ -9,6 +9,7 @@ import {
   stub,
   stubs,
   system,
+  unsupported,
 } from '../border.js';
 import { uptime } from '../clock.js';
 import { FOLDER } from '../host.js';
