@@ -6,7 +6,11 @@ import { executed, leaderDemand } from '../kit/store-demand.js';
 /** The leader sends each entry, and then its commit index. */
 const EXCHANGE = { appends: 2, responses: 2 };
 
-export function etcdDemand(load: Load, reads: Parameters<typeof leaderDemand>[1]['reads'], work: Demand): Demand {
+export function etcdDemand(
+  load: Load,
+  reads: Parameters<typeof leaderDemand>[1]['reads'],
+  work: Demand,
+): Demand {
   const { nodes, isRead } = load;
   const atLeader = leaderDemand(load, { acks: majorityOf(nodes) - 1, reads, exchange: EXCHANGE, work });
   if (nodes === 1 || (isRead && reads === 'any')) return atLeader;

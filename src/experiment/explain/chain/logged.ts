@@ -89,7 +89,8 @@ function scopes(
   ])
     .map(([, value]) => String(value))
     .filter((value) => value.length >= VALUE_LENGTH_MIN);
-  const carries = ({ text }: Line) => wordsIn(text).some((word) => values.includes(word));
+  const carries = ({ text, wholeText = text }: Line) =>
+    wordsIn(wholeText).some((word) => values.includes(word));
   const hasSql = [...own].some(isSql);
   const origins = new Set([...involved].flatMap(({ origin }) => origin ?? []));
   const keys = new Set([...own].flatMap(({ origin }) => (origin ? JSON.stringify(origin.key) : [])));
