@@ -11,9 +11,10 @@ import { partOf } from '../support/part.mjs';
 import { drawsOf, systemOf } from './systems.js';
 
 const REPAIR_S = 400;
+const START_S = 20;
 
-/** The difference as a share of the repair. In the direct run, the failure lasts `length_s`. */
-async function errorOf(number: number, length_s: number, target?: string): Promise<number> {
+/** The error is a share of the repair. In the direct run, the failure lasts `length_s`. */
+async function compared(number: number, length_s: number, target?: string) {
   const { scenario, groups } = systemOf(number, 0.4);
   const crash = target ?? `${drawsOf(`episode ${number}`).oneOf(groups)}/1`;
   const design = { ...scenario, continue: false, expect: ['availability(users) > 99%'] };
@@ -25,15 +26,17 @@ async function errorOf(number: number, length_s: number, target?: string): Promi
   const direct = {
     ...design,
     duration: `${2 * REPAIR_S}s`,
-    faults: [{ crash, at: '20s', for: `${length_s}s`, pinned: true }],
+    faults: [{ crash, at: `${START_S}s`, for: `${length_s}s`, pinned: true }],
   };
-  const { minutes, episodes } = (await budgetOf(JSON.stringify(rare), 1)).causes.find(
-    ({ failures }) => failures === 1,
-  )!;
+  const { causes, verdict } = await budgetOf(JSON.stringify(rare), 1);
+  const { minutes, episodes } = causes.find(({ failures }) => failures === 1)!;
   const { result } = await advised(JSON.stringify(direct), {}, { advice: false, runs: 1 });
-  return (
-    Math.abs((60 * minutes.value) / episodes - (result.expectations[0]!.metric!.outage_s ?? 0)) / REPAIR_S
-  );
+  const outage_s = result.expectations[0]!.metric!.outage_s ?? 0;
+  return {
+    verdict,
+    error: Math.abs((60 * minutes.value) / episodes - outage_s) / REPAIR_S,
+    staysDown: outage_s > 2 * REPAIR_S - START_S - 1,
+  };
 }
 
 /** A file with rates cannot have a release or a migration. */
@@ -43,9 +46,12 @@ const steady = [...Array(effort(8, SIZES.generator)).keys()].filter((number) => 
 });
 
 test.each(partOf(steady))('system %i', async (number) => {
-  expect(await errorOf(number, REPAIR_S)).toBeLessThan(0.05);
+  const { verdict, error, staysDown } = await compared(number, REPAIR_S);
+  // An outage without an end has no cost to compare. A single node without a disk is an example.
+  if (staysDown) expect(verdict).not.toBe('pass');
+  else expect(error).toBeLessThan(0.05);
 });
 
 test('negative control: a failure of half the length costs less', async () => {
-  expect(await errorOf(steady[0]!, REPAIR_S / 2, 'random(all, 100%)')).toBeGreaterThan(0.05);
+  expect((await compared(steady[0]!, REPAIR_S / 2, 'random(all, 100%)')).error).toBeGreaterThan(0.05);
 });

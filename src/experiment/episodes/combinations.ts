@@ -60,7 +60,7 @@ interface Branch extends Pick<State, 'weight'>, Pick<Episode, 'fault' | 'rate'> 
  * Combinations are left out if even as full outages they would add this share to the loss. Beyond the work of the floor,
  * they are left out if they would use this share of the error budget that remains.
  */
-const NEGLIGIBLE = { ofLoss: 0.01, ofRest: 0.2, time: 1e-8 };
+const NEGLIGIBLE = { ofLoss: 0.03, ofRest: 0.2, time: 1e-8 };
 
 /** @param allowance the share of a run's work that this load may use */
 export function runCombinations(calm: Calm, recurring: Recurring, allowance: number) {
@@ -76,7 +76,7 @@ export function runCombinations(calm: Calm, recurring: Recurring, allowance: num
   const leftOut = () => sumOf(open, exposureOf);
   const matters = ({ budget = 0 }: Indicator, i: number) => {
     const work = (workOf(scenario, found) + RUN_OVERHEAD * episodes.length) / allowance;
-    if (work < FLOOR.work / 2 && leftOut() > Math.max(NEGLIGIBLE.time, NEGLIGIBLE.ofLoss * lost[i]!))
+    if (work < FLOOR.work && leftOut() > Math.max(NEGLIGIBLE.time, NEGLIGIBLE.ofLoss * lost[i]!))
       return true;
     return (
       SEEDS.min * work < ALLOWANCE.sample * ceilingOf(scenario) &&

@@ -84,7 +84,7 @@ test.each([60, 3600])(
 );
 
 test('the remedy of a slow failover is a faster one', async () => {
-  const { result } = await advised(store(PAIR, '99.999%').replace('1d', '30d'));
+  const { result } = await advised(store(PAIR, '99.99%').replace(RATES, 'mtbf: 3d, mttr: 5min'));
   expect(result.verdict).toBe('fail');
   expect(result.advice!.flatMap(({ set }) => Object.keys(set))).toContain('nodes.db.params.failoverAfter');
 });
