@@ -1,5 +1,5 @@
 /** Property tests find, shrink and explain bugs, pass correct models, and do not pass if nothing was checked. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { DIGEST_LINE } from '../../../src/experiment/hunt/minimal.js';
 import { assertHolds, loadScenario, runScenario } from '../../../src/host/testing/index.js';
@@ -12,6 +12,15 @@ const raft = (reads: string) =>
   });
 
 const pathIn = (message: string) => message.match(/foretell replay (\S+)/)![1]!;
+
+test('the failure of the property test in the README fits on one screen', () => {
+  const file = `${OUT}/lost-writes.yaml`;
+  mkdirSync(OUT, { recursive: true });
+  writeFileSync(file, /file=lost-writes.yaml\n([^`]*)/.exec(readFileSync('README.md', 'utf8'))![1]!);
+  const message = messageOf(() => assertHolds(loadScenario(file), { runs: 50, out: OUT }));
+  expect(message).toContain('Steps that lead');
+  expect(message.split('\n').length).toBeLessThanOrEqual(40);
+});
 
 describe('a register that loses writes in a crash', () => {
   const loaded = load('forgetful');

@@ -38,7 +38,7 @@ export function loggedEntries(subject: Subject, all: readonly Line[], nodes: Nod
     transactionsIn(lines).flatMap((unit) => unit.map((line) => [line, unit] as const)),
   );
   const unitOf = (line: Line) => units.get(line) ?? [line];
-  const scopeOf = scopes(lines, involved, subject, unitOf);
+  const scopeOf = scopes(lines, involved, subject, unitOf, isLate);
   const entryOf = new Map<Line | undefined, Entry>();
   return foldedLines(lines, witnesses, unitOf).map((fold) => {
     const line = fold[0]!;
@@ -80,6 +80,7 @@ function scopes(
   involved: ReadonlySet<Line>,
   { transaction, operations }: Subject,
   unitOf: (line: Line) => readonly Line[],
+  isLate: (line: Line) => boolean,
 ): (line: Line) => Scope {
   const own = new Set([...involved, ...ownStatements(transactionsIn(lines), involved, transaction?.row)]);
   // A short number occurs in too many lines to identify anything.
@@ -94,7 +95,7 @@ function scopes(
   const hasSql = [...own].some(isSql);
   const origins = new Set([...involved].flatMap(({ origin }) => origin ?? []));
   const keys = new Set([...own].flatMap(({ origin }) => (origin ? JSON.stringify(origin.key) : [])));
-  return (line) => {
+  const byContent = (line: Line): Scope => {
     if (line.hasNoEffect) return 'without effect';
     if (own.has(line)) return line.sql || line.level === 'effect' || carries(line) ? 'disputed' : 'own';
     if (carries(line)) return 'disputed';
@@ -105,6 +106,8 @@ function scopes(
     if (keys.size > 0 && !keys.has(JSON.stringify(origin.key))) return 'unrelated';
     return hasSql && !isSql(line) ? 'idle' : 'related';
   };
+  return (line) =>
+    isLate(line) && ['own', 'related'].includes(byContent(line)) ? 'disputed' : byContent(line);
 }
 
 /**

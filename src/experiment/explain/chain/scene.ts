@@ -1,3 +1,5 @@
+/** What the text of a step needs to know about the whole counterexample. */
+
 import type { Instant } from '../../../kernel/time.js';
 import type { Flight } from '../../../sim/journal/step.js';
 import type { Naming } from '../../run/node-names.js';
