@@ -9,7 +9,7 @@ import type { Ctx, Operation, State } from './types.js';
 const PROBE_EVERY = SECOND;
 /** No operation has this id, so the response to a probe only shows that its sender is alive. */
 const PROBE_ID = 0;
-/** The percentile is that of the last `WINDOW` reads, and is updated after each `STEP` of them. */
+/** The percentile is that of the last `WINDOW` reads, and is updated after `STEP` of them at the earliest. */
 const WINDOW = 1000;
 const STEP = 100;
 
@@ -34,10 +34,17 @@ export function noteAsked({ silent }: State, node: NodeId, ctx: Ctx): void {
   if (!silent.has(node)) silent.set(node, { since: now, probedAt: now });
 }
 
-/** Records the time that a read took to reach its quorum. */
-export function noteLatency(state: State, latency: Duration, { params }: Ctx): void {
+/**
+ * Records the time that a read took to reach its quorum. Retried reads raise the percentile at each update, so it is
+ * updated at most once in a `timeout`, as in Cassandra (`CassandraDaemon`).
+ */
+export function noteLatency(state: State, latency: Duration, ctx: Ctx): void {
   if (state.latencies.push(latency) % STEP > 0) return;
   state.latencies = state.latencies.slice(-WINDOW);
+  const { params } = ctx;
+  const now = ctx.monotonicClock();
+  if (state.speculateAfter !== undefined && now - state.percentileAt < params.timeout) return;
+  state.percentileAt = now;
   const sorted = state.latencies.toSorted((a, b) => a - b);
   // A read that takes exactly as long as the percentile is not slow.
   state.speculateAfter = sorted[Math.ceil(params.speculativeRetry * sorted.length) - 1]! + 1;

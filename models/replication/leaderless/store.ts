@@ -44,6 +44,7 @@ export function start(durable: unknown, ctx: Ctx): State {
     silent: new Map(),
     latencies: [],
     speculateAfter: undefined,
+    percentileAt: 0,
     probes: 0,
     notes: [],
   };

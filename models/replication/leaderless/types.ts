@@ -214,6 +214,7 @@ export interface State extends GroupCommit {
   /** The latencies of recent reads, and their percentile `speculativeRetry`. */
   latencies: Duration[];
   speculateAfter: Duration | undefined;
+  percentileAt: number;
   /** Number of probes scheduled so far. */
   probes: number;
   notes: Note[];

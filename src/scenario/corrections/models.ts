@@ -111,6 +111,8 @@ function carriedParams(draft: Draft, { model }: Hit, { name, params }: Written, 
   // In `rateLimit: 40/s`, the last word says what the value is.
   if (params !== undefined && params.kind !== 'map' && !['true', ''].includes(flowText(params)))
     stated.push({ key: name.replace(/.*(?=[A-Z])/, '').toLowerCase(), text: flowText(params) });
+  // A parameter may be valid only together with another.
+  if (fits(draft, path, mappingOf(stated), true)) return { carried: stated as Param[], omitted: [] };
   const carried: Param[] = [];
   const omitted: Param[] = [];
   for (const { key, text } of stated) {

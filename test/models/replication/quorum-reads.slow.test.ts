@@ -70,6 +70,20 @@ test('a speculative retry hides a silent replica', () => {
   expect(p90With({ speculativeRetry: '99%' })).toBeLessThan(20);
 });
 
+test('more reads do not raise the percentile faster', () => {
+  const p90 = measured(
+    { speculativeRetry: '99%', timeout: '5s' },
+    { arrivals: 'poisson(1500/s)' },
+    'p90(app) < 1s',
+    {
+      duration: '6s',
+      warmUp: '4s',
+      faults: [{ at: '1s', partition: 'split(db/1, db/2)' }],
+    },
+  );
+  expect(p90 / 1e6).toBeLessThan(10);
+});
+
 const countOf = (counter: string, params: object, more = {}) =>
   evaluated(textOf(params, {}, 'p90(app) < 1s', more)).record.counters.reduce(
     (sum, { name, value }) => sum + (name === counter ? value : 0),
