@@ -9,7 +9,7 @@ import { withinLength } from './value-text.js';
  * How an entry is connected with the violation. If a counterexample is too long, the last scope is omitted first.
  *
  * - `marked`: the violation, a crash, a restart, or a difference from the passing run.
- * - `disputed`: other faults and the lines that they delay, the steps that store or carry the values of the violation, and those of its slot or term.
+ * - `disputed`: other faults, the steps that store or carry the values of the violation, and those of its slot or term.
  * - `own`: the work of the operations or on the rows that the violation names.
  * - `related`: other work on the same keys, and work that belongs to no key.
  * - `without effect`: other steps that change no protocol state and send no response.

@@ -38,12 +38,19 @@ export function loggedEntries(subject: Subject, all: readonly Line[], nodes: Nod
     transactionsIn(lines).flatMap((unit) => unit.map((line) => [line, unit] as const)),
   );
   const unitOf = (line: Line) => units.get(line) ?? [line];
-  const scopeOf = scopes(lines, involved, subject, unitOf, isLate);
+  const scopeOf = scopes(lines, involved, subject, unitOf);
+  // What arrives late just before a witness may have released it, although it belongs to another operation.
+  const releasing = [...witnesses].map((each) => lines.slice(0, lines.indexOf(each!) + 1).findLast(isLate));
   const entryOf = new Map<Line | undefined, Entry>();
   return foldedLines(lines, witnesses, unitOf).map((fold) => {
     const line = fold[0]!;
     const isWitness = witnesses.has(line);
-    const scope = isWitness || line.level === 'lifecycle' ? 'marked' : scopeOf(line);
+    const scope =
+      isWitness || line.level === 'lifecycle'
+        ? 'marked'
+        : releasing.includes(line)
+          ? 'disputed'
+          : scopeOf(line);
     const note =
       (isLate(line) ? ` (delayed by ${formatDuration(delayOf(line))})` : '') + repetitionText(fold);
     // A checker names the processes of clients, and not their nodes.
@@ -80,7 +87,6 @@ function scopes(
   involved: ReadonlySet<Line>,
   { transaction, operations }: Subject,
   unitOf: (line: Line) => readonly Line[],
-  isLate: (line: Line) => boolean,
 ): (line: Line) => Scope {
   const own = new Set([...involved, ...ownStatements(transactionsIn(lines), involved, transaction?.row)]);
   // A short number occurs in too many lines to identify anything.
@@ -95,7 +101,7 @@ function scopes(
   const hasSql = [...own].some(isSql);
   const origins = new Set([...involved].flatMap(({ origin }) => origin ?? []));
   const keys = new Set([...own].flatMap(({ origin }) => (origin ? JSON.stringify(origin.key) : [])));
-  const byContent = (line: Line): Scope => {
+  return (line) => {
     if (line.hasNoEffect) return 'without effect';
     if (own.has(line)) return line.sql || line.level === 'effect' || carries(line) ? 'disputed' : 'own';
     if (carries(line)) return 'disputed';
@@ -106,8 +112,6 @@ function scopes(
     if (keys.size > 0 && !keys.has(JSON.stringify(origin.key))) return 'unrelated';
     return hasSql && !isSql(line) ? 'idle' : 'related';
   };
-  return (line) =>
-    isLate(line) && ['own', 'related'].includes(byContent(line)) ? 'disputed' : byContent(line);
 }
 
 /**
