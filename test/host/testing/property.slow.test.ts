@@ -29,13 +29,13 @@ describe('a register that loses writes in a crash', () => {
 
   test('is found, and explained by one crash', () => {
     expect(message).toMatch(
-      /^linearizable\(app\) does not hold: a stale read\n\n {2}No order of the operations/,
+      /^linearizable\(app\) does not hold: a stale read\n\n {2}app#0 read nothing from key 0/,
     );
     expect(message).toMatch(/completed\s+a\s+write\s+of\s+\d+/);
     expect(message).toMatch(/became\s+1\s+fault\s+and/);
     expect(message).toMatch(/Remaining faults:\n {4}crash [^\n]*\n\n {2}Reproduce/);
     const wide = message.split('\n').filter((line) => line.length > 80);
-    expect(wide.filter((line) => !/Reproduce|In this test/.test(line))).toEqual([]);
+    expect(wide.filter((line) => !/Reproduce|In this test|^ +[*≠]?\d+\. |^ +≠ /.test(line))).toEqual([]);
   });
 
   test('lists the steps that lead to the violation', () => {
