@@ -8,7 +8,9 @@
  * Source: Trivedi and Bobbio, Reliability and Availability Engineering (2017), on alternating renewal processes and
  * reward models.
  */
-import { countHolding, numbersFrom, sumOf } from '../../kernel/collect.js';
+
+import { cached } from '../../kernel/cached.js';
+import { countHolding, numbersFrom, put, sumOf } from '../../kernel/collect.js';
 import { expm1 } from '../../kernel/math.js';
 import { createStreams } from '../../kernel/random.js';
 import { mean } from './interval.js';
@@ -20,11 +22,12 @@ export interface Curve {
 }
 
 export function valueOfCurve({ points, slope }: Curve, at: number): number {
-  const next = countHolding(points.length, (i) => points[i]![0] <= at);
+  let next = points.length;
+  while (next > 0 && points[next - 1]![0] > at) next--;
   if (next === 0) return points[0]![1];
-  const [from, value] = points[next - 1]!;
+  const from = points[next - 1]!;
   const to = points[next];
-  return value + (at - from) * (to ? (to[1] - value) / (to[0] - from) : slope);
+  return from[1] + (at - from[0]) * (to ? (to[1] - from[1]) / (to[0] - from[0]) : slope);
 }
 
 /** What an episode costs, by the time until its repair. */
@@ -90,7 +93,7 @@ export function periodLosses(sources: readonly FailingParts[], period: number): 
       period,
       (FAILURES_MAX * (source.uptime.mean + source.downtime.mean)) / source.parts,
     );
-    const losses = drawLosses(source, drawn, createStreams('periods').named(String(i)));
+    const losses = drawLosses(source, drawn, String(i));
     const expected = sumOf(source.hazards, (each) => meanLossOf(each, period));
     const centre = mean(losses);
     for (const [k, loss] of losses.entries())
@@ -99,28 +102,43 @@ export function periodLosses(sources: readonly FailingParts[], period: number): 
   return totals.sort();
 }
 
+/** For each failure, its time in periods, and two uniform numbers that select its hazard and its length. */
+type Failures = Record<'times' | 'choices' | 'levels', number[]>;
+
+const drawnBy = cached((_uptime: RandomTime) =>
+  cached((_downtime: RandomTime) => new Map<string, Failures>()),
+);
+
 /** Periods follow each other, so that parts have their usual ages whatever the distribution of their uptime. */
-function drawLosses(
-  { parts, uptime, downtime, hazards }: FailingParts,
-  period: number,
-  uniform: () => number,
-): number[] {
-  const losses = new Array<number>(PERIODS).fill(0);
-  const cycle = uptime.mean + downtime.mean;
-  let share = 0;
-  const shares = hazards.map(({ rate }) => (share += (rate * cycle) / parts));
+function failuresOf({ parts, uptime, downtime }: FailingParts, period: number, stream: string): Failures {
+  const known = drawnBy(uptime)(downtime);
+  const key = [parts, period, stream].join();
+  if (known.has(key)) return known.get(key)!;
+  const uniform = createStreams('periods').named(stream);
+  const failures: Failures = { times: [], choices: [], levels: [] };
   for (let part = 0; part < parts; part++)
-    for (let at = uniform() * cycle; at < PERIODS * period; ) {
-      const choice = uniform();
-      const level = uniform();
-      const hazard = hazards[countHolding(shares.length, (i) => shares[i]! <= choice)];
-      if (hazard !== undefined) {
-        const length = hazard.length.quantile(level);
-        const loss = valueOfCurve(hazard.untilRepair, length) + valueOfCurve(hazard.afterRepair, length);
-        losses[Math.floor(at / period)]! +=
-          (hazard.load * loss) / period + valueOfCurve(hazard.lasting, length) * (1 - ((at / period) % 1));
-      }
-      at += downtime.quantile(level) + uptime.quantile(uniform());
+    for (let at = uniform() * (uptime.mean + downtime.mean); at < PERIODS * period; ) {
+      failures.times.push(at / period);
+      failures.choices.push(uniform());
+      failures.levels.push(uniform());
+      at += downtime.quantile(failures.levels.at(-1)!) + uptime.quantile(uniform());
     }
+  return put(known, key, failures);
+}
+
+function drawLosses(source: FailingParts, period: number, stream: string): number[] {
+  const { parts, uptime, downtime, hazards } = source;
+  const { times, choices, levels } = failuresOf(source, period, stream);
+  const losses = new Array<number>(PERIODS).fill(0);
+  let share = 0;
+  const shares = hazards.map(({ rate }) => (share += (rate * (uptime.mean + downtime.mean)) / parts));
+  for (let k = 0; k < times.length; k++) {
+    const hazard = hazards[countHolding(shares.length, (i) => shares[i]! <= choices[k]!)];
+    if (hazard === undefined) continue;
+    const length = hazard.length.quantile(levels[k]!);
+    const loss = valueOfCurve(hazard.untilRepair, length) + valueOfCurve(hazard.afterRepair, length);
+    losses[Math.floor(times[k]!)]! +=
+      (hazard.load * loss) / period + valueOfCurve(hazard.lasting, length) * (1 - (times[k]! % 1));
+  }
   return losses;
 }

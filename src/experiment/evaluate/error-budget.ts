@@ -127,11 +127,14 @@ function poolOf(scenario: Scenario, runs: Runs, index: number) {
   };
 }
 
+/** Pools that share these objects also share their drawn failures. */
+const timeOf = cached(lawOf);
+
 const sourcesOf = (faults: readonly RecurringFault[], runs: Runs, all: readonly Costed[]): FailingParts[] =>
   faults.map(({ mtbf, mttr }, i) => ({
     parts: runs[0]!.episodes!.parts[i]!,
-    uptime: lawOf(mtbf),
-    downtime: lawOf(mttr),
+    uptime: timeOf(mtbf),
+    downtime: timeOf(mttr),
     // Overlaps can make the rates add up to a little more than the failures, which must not be at the expense of rare ones.
     hazards: all.flatMap(({ fault, hazard }) => (fault === i ? hazard : [])).sort((a, b) => a.rate - b.rate),
   }));
