@@ -18,7 +18,7 @@ describe('a reply that precedes its sync', () => {
 
   test.each([80, 56])('is on a screen of %i columns, with the lost write and the restart', async (width) => {
     const screen = screenOf(await run(), width);
-    expect(screen).toContain('sends reply {ok} to app#0 (before wal is synced)');
+    expect(screen).toContain('sends ok to app#0 (before its sync)');
     expect(screen).toContain('db/1 crashes: loses 1 unsynced write (append [0, 8] to wal)');
     expect(screen).toContain('db/1 restarts: values[0] 8 → 7, epoch 1 → 0, requests 2 → 0');
     expect(screen).not.toContain('…');
