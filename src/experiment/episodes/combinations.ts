@@ -76,8 +76,7 @@ export function runCombinations(calm: Calm, recurring: Recurring, allowance: num
   const leftOut = () => sumOf(open, exposureOf);
   const matters = ({ budget = 0 }: Indicator, i: number) => {
     const work = (workOf(scenario, found) + RUN_OVERHEAD * episodes.length) / allowance;
-    if (work < FLOOR.work && leftOut() > Math.max(NEGLIGIBLE.time, NEGLIGIBLE.ofLoss * lost[i]!))
-      return true;
+    if (work < FLOOR.work && leftOut() > Math.max(NEGLIGIBLE.time, NEGLIGIBLE.ofLoss * lost[i]!)) return true;
     return (
       SEEDS.min * work < ALLOWANCE.sample * ceilingOf(scenario) &&
       leftOut() > NEGLIGIBLE.ofRest * Math.max(budget - lost[i]!, lost[i]!) &&
