@@ -104,6 +104,8 @@ export class StartedCache<V> implements Cache<V> {
   private past: Past<V> | undefined = undefined;
   /** The names that have been used since the start. `past` is no longer consulted for them. */
   private known: KeySet | undefined = undefined;
+  /** If set, gives the value to keep in place of another, so that entries can share one. */
+  shared: ((value: V) => V) | undefined = undefined;
 
   /** Creates the cache of a node. `prepared` is the last argument of `init`. */
   constructor(
@@ -160,7 +162,7 @@ export class StartedCache<V> implements Cache<V> {
   set(name: Json, value: V, options?: Parameters<Cache<V>['set']>[2]): boolean {
     if (this.isPilot) this.record('store', name, { value, ttl: this.format.ttlOf(value, options?.ttl) });
     this.learn(name);
-    return this.cache.set(name, value, options);
+    return this.cache.set(name, this.shared?.(value) ?? value, options);
   }
 
   delete(name: Json): boolean {
@@ -220,7 +222,7 @@ export class StartedCache<V> implements Cache<V> {
       place && this.past!.recall(place, this.clock.monotonicClock(), cache.count(), this.evicted);
     if (recalled === undefined) return false;
     const { value, expiresAt } = format.restore(recalled);
-    cache.restore({ key: name, value, expiresAt });
+    cache.restore({ key: name, value: this.shared?.(value) ?? value, expiresAt });
     return true;
   }
 

@@ -63,7 +63,7 @@ export class Slot {
  */
 export class Kernel {
   /** The present instant. */
-  now: Instant = 0;
+  now: Instant = Number.NaN;
   /** Events handled so far. */
   events = 0;
   /** Digest of the client operations and the bytes on sockets so far. The kernel adds nothing to it. */
@@ -90,6 +90,8 @@ export class Kernel {
   private nextPayload: unknown = undefined;
 
   constructor(options: KernelOptions) {
+    // The field has begun as a double. Otherwise V8 would discard what it knows of every object that refers to the kernel.
+    this.now = 0;
     this.queue = options.queue;
     this.shuffle = options.shuffleTies;
     this.handlers.push(() => invariant(false, 'a cancelled event was run'));

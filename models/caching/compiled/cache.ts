@@ -63,8 +63,19 @@ export const cacheLowering: Lowering = {
     },
   }),
   measures: ['hit', 'fetch', 'wait', 'lost'],
-  lower: () => ({ behaviourOf: (server) => new Cache(server) }),
+  lower: () => ({
+    behaviourOf: (server) => new Cache(server),
+    init(server, durable, prepared) {
+      const state = cache.init(durable as never, server.node.ctx, prepared) as State;
+      state.entries.shared = sharedEntry;
+      return state;
+    },
+  }),
 };
+
+/** Nothing reads the times of an entry here, so those without a value can be one object. */
+const NULL_ENTRY = { result: ok(null), took: null, storedAt: -0 };
+const sharedEntry: State['entries']['shared'] = (entry) => (entry.result === NULL_ENTRY.result ? NULL_ENTRY : entry);
 
 type Action = 'read' | 'fill' | 'set' | 'delete';
 
@@ -74,7 +85,7 @@ class Cache implements Behaviour, Caller {
   private readonly service: Draw;
   private readonly hasPlainRatio: boolean;
   private readonly isAlone: boolean;
-  private readonly measures: Record<'hit' | 'fetch', Reporter>;
+  private readonly measures: Record<'hit' | 'fetch' | 'wait', Reporter>;
   /** By the index of the operation. */
   private readonly actions: Action[] = [];
 
@@ -82,7 +93,7 @@ class Cache implements Behaviour, Caller {
     this.ctx = server.node.ctx;
     this.threads = server.station('threads');
     this.service = server.node.ctx.params.service;
-    this.measures = { hit: server.measure('hit'), fetch: server.measure('fetch') };
+    this.measures = { hit: server.measure('hit'), fetch: server.measure('fetch'), wait: server.measure('wait') };
     this.isAlone = this.ctx.members.length === 1;
     this.hasPlainRatio = hasPlainRatio(this.ctx.params);
   }
@@ -113,8 +124,8 @@ class Cache implements Behaviour, Caller {
     const name = entryNameOf(request.key);
     if (action === 'read') {
       const value = this.hasPlainRatio ? drawHit(request.key, ctx) : this.lookUp(request, name);
-      this.measures.hit(value === undefined ? 0 : 1);
-      this.measures.fetch(value === undefined ? 1 : 0);
+      this.measures.hit.report(value === undefined ? 0 : 1);
+      this.measures.fetch.report(value === undefined ? 1 : 0);
       if (value !== undefined) ctx.sometimes('a read hits');
       this.respond(request, value === null ? KNOWN_NULL : OK, value ?? null);
       return;
@@ -146,7 +157,7 @@ class Cache implements Behaviour, Caller {
     const miss = tokens?.[this.server.node.group.name] as Miss | undefined;
     if (miss === undefined || miss[0] !== sequence) return;
     const took = Math.max(0, ctx.monotonicClock() - miss[2]);
-    ctx.measure('wait', took);
+    this.measures.wait.report(took);
     fill(this.state, name, { result: ok(value), took }, NO_LEASE, ctx);
   }
 

@@ -11,6 +11,7 @@ import {
   type Job,
   OK,
   type Outcome,
+  type Reporter,
   type Server,
   type Station,
   unknown,
@@ -79,7 +80,7 @@ export class Writes {
   private readonly ctx: Ctx;
   private readonly cores: Station;
   private readonly meter: Meter;
-  private readonly waited: (time: number) => void;
+  private readonly waited: Reporter;
 
   /** @param responses the last response in each session */
   constructor(
@@ -105,7 +106,7 @@ export class Writes {
     if (waiters === undefined) {
       this.locks.set(write.key, []);
       this.meter.completed();
-      this.waited(0);
+      this.waited.report(0);
       this.execute(write);
     } else {
       waiters.push(write);
@@ -161,7 +162,7 @@ export class Writes {
     const next = isRace ? waiters.splice(Math.floor(ctx.random() * waiters.length), 1)[0]! : waiters.shift()!;
     meter.queued(--this.waiting);
     meter.completed();
-    this.waited(now - next.since);
+    this.waited.report(now - next.since);
     ctx.waiting(next.id);
     next.since = now;
     next.jobClass = undefined;

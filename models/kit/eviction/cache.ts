@@ -17,7 +17,7 @@ export class KeyCache {
   private readonly jitter: number;
   /** True if neither admission control nor expiry has been used, in which case `request` takes a fast path. */
   private plain: boolean;
-  private maintenanceAt = 0;
+  private maintenanceAt = -0;
   /** How many insertions failed because the entry was too large, or because nothing could be evicted. */
   refused = 0;
 

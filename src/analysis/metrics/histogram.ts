@@ -118,28 +118,31 @@ function slotOf(value: number): number {
   return (scaled >>> (32 - Math.clz32(scaled >>> (SUB_BITS + 1)))) & (SUB_BUCKETS - 1);
 }
 
-/** The sum of a batch of values below 2^43 is exact. */
-const BATCHED_MAX = 8_796_093_022_208;
-
 /** Records the first `count` values, at most 1,024, like {@link recordValue}, but updates the totals only once. */
 export function recordValues(histogram: Histogram, values: readonly number[], count: number): void {
   const { blocks, totals } = histogram;
-  if (count > FEW_MAX) useBlocks(histogram);
-  let least = BATCHED_MAX;
+  if (count > FEW_MAX && blocks.length === 0) useBlocks(histogram);
+  if (blocks.length === 0) {
+    for (let i = 0; i < count; i++) recordValue(histogram, values[i]!);
+    return;
+  }
+  // The loop takes only values below 2^31, for which integer instructions suffice.
+  let least = 0x7fffffff;
   let most = 0;
   let sum = 0;
   let counted = 0;
   for (let i = 0; i < count; i++) {
     const value = values[i]!;
-    const block = blockOf(value);
-    const counters = block < blocks.length ? blocks[block] : undefined;
-    if (!(value >= 0 && value < BATCHED_MAX) || value !== Math.floor(value) || counters === undefined) {
+    const small = value & 0x7fffffff;
+    const block = 32 - Math.clz32(small >> SUB_BITS);
+    const counters = blocks[block];
+    if (small !== value || counters === undefined) {
       recordValue(histogram, value);
       continue;
     }
-    counters[slotOf(value)]! += 1;
-    if (value < least) least = value;
-    if (value > most) most = value;
+    counters[(small >> (block === 0 ? 0 : block - 1)) & (SUB_BUCKETS - 1)]! += 1;
+    if (small < least) least = small;
+    if (small > most) most = small;
     sum += value;
     counted++;
   }

@@ -45,7 +45,7 @@ export class Gauge extends Track<GaugeCell> {
   private busy = 0;
   private present = 0;
   /** The levels are recorded up to this instant. */
-  private since: Instant = 0;
+  private since: Instant = -0;
 
   /** @param member the number of the gauge among those of its resource */
   constructor(

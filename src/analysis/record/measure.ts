@@ -66,6 +66,20 @@ export class MeasureRecorder extends Track<MeasureCell> {
     else this.keep(cell, value, count);
   }
 
+  /** Like {@link add}, for one value at the present instant. It is faster for the outcomes of a share. */
+  addNow(value: number): void {
+    const { cell } = this;
+    const last = value === 0 || value === 1 ? this.outcomes[value]! : undefined;
+    if (last === undefined || last.cell !== cell || this.clock.now >= this.to || this.listeners.length > 0) {
+      this.add(this.clock.now, value);
+      return;
+    }
+    cell.count++;
+    cell.sum += value;
+    last.bin!.count++;
+    last.bin!.sum += value;
+  }
+
   private countOutcome(cell: MeasureCell, value: 0 | 1, count: number): void {
     const last = this.outcomes[value]!;
     if (last.cell !== cell) {

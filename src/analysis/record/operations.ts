@@ -20,6 +20,8 @@ export class OpenOperation {
   client = 0;
   part: Part | undefined = undefined;
   nextFree: OpenOperation | undefined = undefined;
+  /** What the clients keep with the object, to use again with it. */
+  attached: unknown = undefined;
   /** Its number among all operations, among those of its name, and among those of its class of keys. */
   inAll = 0;
   inName = 0;
@@ -27,7 +29,7 @@ export class OpenOperation {
 }
 
 /** The operations with one name and one class of keys. */
-interface Part {
+export interface Part {
   readonly name: string;
   readonly keyClass: string | undefined;
   readonly flow: FlowRecorder;
@@ -105,7 +107,10 @@ export class OperationRecorder {
 
   /** An operation is due now. */
   begin(name: string, key?: Json, keyClass?: string, client = 0): OpenOperation {
-    const part = this.partOf(name, keyClass);
+    return this.beginIn(this.partOf(name, keyClass), key, client);
+  }
+
+  beginIn(part: Part, key: Json | undefined, client: number): OpenOperation {
     const operation = this.free ?? this.all[this.all.push(new OpenOperation()) - 1]!;
     this.free = operation.nextFree;
     operation.dueAt = this.timeline.clock.now;
@@ -207,7 +212,7 @@ export class OperationRecorder {
     return false;
   }
 
-  private partOf(name: string, keyClass: string | undefined): Part {
+  partOf(name: string, keyClass: string | undefined): Part {
     const { parts } = this;
     for (let i = 0; i < parts.length; i++)
       if (parts[i]!.name === name && parts[i]!.keyClass === keyClass) return parts[i]!;

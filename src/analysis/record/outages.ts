@@ -31,8 +31,8 @@ export class OutageRecorder extends Track<OutageCell> {
   private mask = FIRST_CAPACITY - 1;
   private head = 0;
   private count = 0;
-  /** The end of the last success, or -1. */
-  private last = -1;
+  /** The end of the last success, if there has been one. */
+  private last = Number.NEGATIVE_INFINITY;
   private startUp: readonly Outage[] = [];
 
   constructor(timeline: Timeline) {

@@ -350,8 +350,8 @@ export class Attempt {
   to: NodeId = -1;
   /** When it began to wait for a slot or a connection. Only a pool with `keepTrying` needs this. */
   waitsSince: Instant | undefined = undefined;
-  sentAt: Instant = 0;
-  endsAt: Instant = 0;
+  sentAt: Instant = -0;
+  endsAt: Instant = -0;
   /** The payload of the event that has been scheduled for the attempt's timeout. It lets go of an attempt that is over. */
   armed: { attempt: Attempt | undefined } | undefined = undefined;
   hops = 0;

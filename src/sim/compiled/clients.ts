@@ -5,13 +5,14 @@ import {
   type Ending,
   type OpenOperation,
   type OperationRecorder,
+  type Part,
   OK as SUCCESS,
 } from '../../analysis/record/operations.js';
 import { objectList } from '../../kernel/collect.js';
 import type { Json } from '../../kernel/json.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { openLoop } from '../../language/arrivals/index.js';
-import type { RequestSpec } from '../../model/index.js';
+import type { NextArrival } from '../../language/arrivals/process.js';
 import type { NodeId } from '../../model/message.js';
 import type { Edge } from '../calls/edge.js';
 import type { Response } from '../calls/outgoing.js';
@@ -28,7 +29,7 @@ import {
   regionMetrics,
   SHED,
 } from '../workload/clients.js';
-import { Mix } from '../workload/mix.js';
+import { type Kind, Mix } from '../workload/mix.js';
 import type { Recorder } from '../workload/recorder.js';
 import { type Session, Sessions } from '../workload/sessions.js';
 import { compileDraw } from '../world/draw.js';
@@ -49,14 +50,22 @@ interface Client {
   readonly wake: Action;
 }
 
-/** An operation in progress. The object is used again. */
+/** What the operations of one name share. */
+interface Named {
+  readonly op: Op;
+  /** Where they are recorded, unless that depends on the key. */
+  readonly part: Part | undefined;
+  readonly needsIdentity: boolean;
+}
+
+/** An operation in progress. The object is used again with its `open`. */
 class Pending implements Caller {
   recorded = 0;
 
   constructor(
     public client: Client,
     public session: Session,
-    public open: OpenOperation,
+    readonly open: OpenOperation,
   ) {}
 
   answered(request: Request): void {
@@ -77,6 +86,37 @@ class Pending implements Caller {
   }
 }
 
+const ARRIVALS_MAX = 64;
+
+/** Computes arrivals in batches, which keeps their code out of the processor's cache in between. */
+class Arrivals {
+  private readonly batch = [Number.NaN];
+  private taken = 1;
+
+  constructor(
+    private readonly next: NextArrival,
+    private previous: Instant,
+  ) {}
+
+  /** Returns `Infinity` after the last one. */
+  take(): Instant {
+    if (this.taken === this.batch.length) this.refill();
+    return this.batch[this.taken++]!;
+  }
+
+  private refill(): void {
+    const { batch, next } = this;
+    let { previous } = this;
+    if (batch.length < ARRIVALS_MAX) batch.push(Number.NaN);
+    for (let i = 0; i < batch.length; i++) {
+      if (previous < Infinity) previous = Math.max(previous, next(previous) ?? Infinity);
+      batch[i] = previous;
+    }
+    this.previous = previous;
+    this.taken = 0;
+  }
+}
+
 export class CompiledClients implements Clients {
   private readonly limits: Pick<ClientGroup, 'until' | 'maxOperations' | 'maxInFlight'>;
   private readonly clients: readonly Client[];
@@ -86,7 +126,9 @@ export class CompiledClients implements Clients {
   private readonly mix: Mix;
   private readonly sessions: Sessions;
   private readonly operations: OperationRecorder;
-  private readonly free = objectList<Pending>();
+  private readonly named = objectList<Named | undefined>();
+  /** The operation that is beginning. */
+  private readonly spec: { f: string; key: Json; value: Json } = { f: '', key: null, value: null };
   /** Stands for the request on whose behalf a server would call. */
   private readonly source: Request;
   private readonly firstSeed: number;
@@ -124,6 +166,7 @@ export class CompiledClients implements Clients {
     this.operations = world.recorder.operations(name);
     this.regions = regionMetrics(world, this.nodes, group.placement, bounded);
     this.mix = new Mix(group, stream, world.kinds, () => world.nodes.length);
+    for (const _ of group.operations) this.named.push(undefined);
     this.sessions = new Sessions(count, allocate);
     this.firstSeed = firstSeedOf(stream);
     if (arrivals.kind !== 'closed') {
@@ -136,67 +179,81 @@ export class CompiledClients implements Clients {
       loop.after(group.from + time, this.clients[i]!.wake);
   }
 
-  private arriveFrom(
-    from: Instant,
-    next: (previous: Instant) => Instant | undefined,
-    pick: () => number,
-  ): void {
-    const {
-      clients,
-      limits,
-      tier: { loop },
-    } = this;
-    const schedule = (at: Instant | undefined) => {
-      if (at !== undefined && at < limits.until && this.started < limits.maxOperations)
-        loop.after(Math.max(0, at - loop.now), arrival);
+  private arriveFrom(from: Instant, next: NextArrival, pick: () => number): void {
+    const { clients, limits } = this;
+    const { loop } = this.tier;
+    const arrivals = new Arrivals(next, from);
+    const schedule = () => {
+      const at = arrivals.take();
+      if (at < limits.until && this.started < limits.maxOperations) loop.after(at - loop.now, arrival);
     };
     const arrival = new Action(() => {
       this.start(clients[clients.length === 1 ? 0 : pick()]!);
-      schedule(next(loop.now));
+      schedule();
     });
-    schedule(next(from));
+    schedule();
   }
 
   private start(client: Client): void {
-    const { tier, limits } = this;
-    const { world } = tier;
-    const { now } = tier.loop;
-    if (now >= limits.until || this.started >= limits.maxOperations) return;
-    const spec = this.mix.next();
+    const { limits, mix, spec, operations } = this;
+    const { world, loop } = this.tier;
+    if (loop.now >= limits.until || this.started >= limits.maxOperations) return;
+    const kind = mix.nextKind();
+    const key = mix.nextKey();
+    const named = this.named[kind.index] ?? this.addNamed(kind);
+    spec.f = named.op.name;
+    spec.key = key;
+    spec.value = mix.valueFor(kind, key);
     this.started++;
-    const op = tier.op(spec.f);
     countOperation?.();
     const session = this.sessions.take(client.number);
-    const open = this.operations.begin(op.name, spec.key, world.keyClasses.of(spec.key), client.number);
-    const pending = this.free.pop() ?? new Pending(client, session, open);
+    const part = named.part ?? operations.partOf(spec.f, world.keyClasses.of(key));
+    const open = operations.beginIn(part, key, client.number);
+    const pending = (open.attached ??= new Pending(client, session, open)) as Pending;
     pending.client = client;
     pending.session = session;
-    pending.open = open;
-    pending.recorded = this.recorder.invoke(session.number, spec, now, now);
+    pending.recorded = this.recorder.invoke(session.number, spec, loop.now, loop.now);
     world.work.onArrival?.(client.node, 1);
     this.regions?.began(client.number, session.number);
     world.recorder.onArrival?.('client');
-    if (this.started - this.ended > limits.maxInFlight) {
-      world.spans?.calls.shed(client.edge, op.name);
-      this.complete(pending, { outcome: 'fail', error: SHED }, null);
-    } else this.send(pending, op, spec);
+    if (this.started - this.ended > limits.maxInFlight) this.shed(pending);
+    else this.send(pending, named);
+  }
+
+  private addNamed({ f, index }: Kind): Named {
+    const { tier } = this;
+    const op = tier.op(f);
+    this.named[index] = {
+      op,
+      part: tier.world.keyClasses.names.length === 0 ? this.operations.partOf(f, undefined) : undefined,
+      needsIdentity: this.hasFallbackCall || tier.needsIdentity(this.target, op),
+    };
+    return this.named[index];
+  }
+
+  private shed(pending: Pending): void {
+    this.tier.world.spans?.calls.shed(pending.client.edge, this.spec.f);
+    this.complete(pending, { outcome: 'fail', error: SHED }, null);
   }
 
   /** A session sends no tokens, because that of a cache is valid for one operation only. */
-  private send(pending: Pending, op: Op, { key, value = null }: RequestSpec): void {
-    const { source } = this;
+  private send(pending: Pending, { op, needsIdentity }: Named): void {
+    const { source, spec } = this;
     const { session, client } = pending;
     const sequence = ++session.sequence;
-    source.key = key;
+    source.key = spec.key;
     source.sequence = sequence;
     source.seen = undefined;
-
     const identity =
-      this.hasFallbackCall || this.tier.needsIdentity(this.target, op)
+      needsIdentity === true
         ? { session: session.number, sequence, operationSeed: this.firstSeed + this.started }
         : undefined;
-    client.routes[op.index] ??= new Route(this.tier, client.node, op, client.edge);
-    client.routes[op.index]!.call(pending, source, value, identity);
+    (client.routes[op.index] ?? this.addRoute(client, op)).call(pending, source, spec.value, identity);
+  }
+
+  private addRoute({ routes, node, edge }: Client, op: Op): Route {
+    routes[op.index] = new Route(this.tier, node, op, edge);
+    return routes[op.index]!;
   }
 
   /** `status` is that of the call. An operation that is shed has none. */
@@ -217,7 +274,6 @@ export class CompiledClients implements Clients {
     if (outcome !== 'info' && outcome !== 'degraded')
       this.sessions.release(pending.client.number, pending.session);
     if (this.thinkTime !== undefined) loop.after(Math.max(1, this.thinkTime()), pending.client.wake);
-    this.free.push(pending);
   }
 
   balance() {

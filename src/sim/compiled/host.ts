@@ -44,7 +44,7 @@ export class Host {
         while (tier.servers.length < tier.world.nodes.length) tier.servers.push(undefined);
         tier.servers[ctx.self] ??= new Server(tier, tier.world.nodes[ctx.self]!, behaviourOf, isBilled);
         serverOf(ctx).started();
-        return init ? init(serverOf(ctx), durable) : model.init(durable, ctx, prepared);
+        return init ? init(serverOf(ctx), durable, prepared) : model.init(durable, ctx, prepared);
       },
       on: {
         ...model.on,

@@ -3,7 +3,7 @@
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Node } from '../world/node.js';
 import type { World } from '../world/world.js';
-import type { Event } from './loop.js';
+import type { Event } from './queues.js';
 import type { Request } from './request.js';
 
 /** What a job needs of a station; see `station.ts`. */
@@ -29,9 +29,14 @@ export interface Chore {
 }
 
 export class Job implements Event {
+  /** While it waits at a station, `at` is its arrival there. An unused job leads to the `next` unused one. */
+  at: Instant = -0;
+  seq = 0;
+  next: Event | undefined = undefined;
+
   /** If it is set, `request` has no meaning. */
   chore: Chore | undefined = undefined;
-  /** The station of its work, the arrival there, and the node's work time at which it is done. */
+  /** The station of its work, the arrival there, and the node's work time at which it is done. While it waits, `ends` is its work. */
   station: Place | undefined = undefined;
   arrivedAt: Instant = -0;
   ends: Duration = -0;
@@ -43,17 +48,18 @@ export class Job implements Event {
   waitedToHold: Duration | undefined = undefined;
   /** Its number among the work that its station has begun. */
   order = 0;
-  /** That of the event at which its work ends. */
-  handle = 0;
   /** That of its node. It ends with a crash. */
   private readonly incarnation: number;
-  nextFree: Job | undefined = undefined;
 
   constructor(
     readonly jobs: Jobs,
     public request: Request,
   ) {
     this.incarnation = jobs.node.incarnation;
+  }
+
+  get isMessage(): false {
+    return false;
   }
 
   /** With a station, its work there ends. Without one, it begins: it has got its thread, or is a new branch. */
@@ -83,7 +89,7 @@ export class Job implements Event {
   end(): void {
     const { jobs, held } = this;
     if (held !== undefined) held.free(this);
-    this.nextFree = jobs.free;
+    this.next = jobs.free;
     jobs.free = this;
   }
 }
@@ -101,7 +107,7 @@ export class Jobs {
   take(request: Request): Job {
     const job = this.free;
     if (job === undefined) return this.add(request);
-    this.free = job.nextFree;
+    this.free = job.next as Job | undefined;
     job.request = request;
     return job;
   }

@@ -1,7 +1,7 @@
 /**
- * The event loop of a compiled run: the kernel, with two more queues for the events of requests.
+ * The event loop of a compiled run: the kernel, with more queues for the events of requests.
  *
- * All three queues take their sequence numbers from one counter. The tier schedules an event wherever the general engine
+ * All queues take their sequence numbers from one counter. The tier schedules an event wherever the general engine
  * does, so both engines run the same number of events, and resolve every tie alike.
  */
 
@@ -9,53 +9,81 @@ import { cellAt } from '../../analysis/record/grid.js';
 import type { Timeline } from '../../analysis/record/track.js';
 import { Kernel } from '../../kernel/kernel.js';
 import type { EventQueue } from '../../kernel/queue.js';
-import { type Duration, END_OF_TIME, type Instant } from '../../kernel/time.js';
-import { Heap, Ring } from './queues.js';
+import type { Duration, Instant } from '../../kernel/time.js';
+import { type Event, Heap } from './queues.js';
+import { Wheel } from './wheel.js';
 
-/** A request or a job is its own event. */
-export interface Event {
-  run(): void;
-}
-
-/** Any other event. One class for all of them keeps the calls in the loop fast. */
+/** An event that is neither a request nor a job. One class for all of them keeps the calls in the loop fast. */
 export class Action implements Event {
-  constructor(private readonly act: () => void) {}
+  at: Instant = -0;
+  seq = 0;
+  next: Event | undefined = undefined;
+
+  /** @param isMessage whether it counts as a message on its way */
+  constructor(
+    private readonly act: () => void,
+    readonly isMessage = false,
+  ) {}
 
   run(): void {
     this.act();
   }
 }
 
+/** The wheel is fitted to the rate of the events after this many. */
+const EVENTS_PER_FITTING = 1000;
+/** A bucket of the wheel lasts for about this many events of all queues. */
+const EVENTS_PER_BUCKET = 3;
+
 export class Loop extends Kernel {
   /** Changes when a cell of the record ends or is read. Until then, a writer may keep that cell. */
   epoch = 0;
   private epochEnd: Instant = Number.NEGATIVE_INFINITY;
   private timeline: Timeline | undefined = undefined;
-  /** Messages that arrive in the order in which they were sent, as all do if the latency is constant. */
-  private readonly inOrder = new Ring<Event>();
-  private lastInOrder: Instant = -0;
+  /** A list of messages that arrive in the order in which they were sent, as all do if the latency is constant. */
+  private firstInOrder: Event | undefined = undefined;
+  private lastInOrder: Event | undefined = undefined;
+  private inOrderAt: Instant = Infinity;
+  private readonly wheel = new Wheel();
+  private fitted = { at: -0, events: 0 };
+  /** The events that fit into neither. */
   private readonly others = new Heap<Event>();
+  /** The kernel's own events: timeouts, faults and health checks. */
+  private readonly control: Heap<number>;
+  /** Before this instant, nothing can happen but the events of the list and the wheel. */
+  private horizon: Instant = Number.NEGATIVE_INFINITY;
   /** A cancelled event does not count. */
   private readonly withdrawn = new Action(() => this.events--);
 
-  /** @param control the kernel's own events: timeouts, faults and health checks */
-  constructor(private readonly control = new Heap<number>()) {
-    super({ queue: new ControlQueue(control) });
+  constructor(queue = new ControlQueue()) {
+    super({ queue });
+    this.control = queue.heap;
+    queue.loop = this;
   }
 
-  /** Returns a handle for {@link withdraw}. */
-  after(delay: Duration, event: Event): number {
-    return this.others.push(this.now + delay, this.seq++, event);
+  /** An event must not be scheduled again before it has run. */
+  after(delay: Duration, event: Event): void {
+    event.at = this.now + delay;
+    event.seq = this.seq++;
+    if (!this.wheel.add(event, delay)) this.overflow(event);
   }
 
   /** Like {@link after}, but faster if most delays are equal. */
   afterLatency(delay: Duration, event: Event): void {
     const at = this.now + delay;
-    if (at < this.lastInOrder || at > END_OF_TIME) this.after(delay, event);
+    const last = this.lastInOrder;
+    if (last === undefined) {
+      this.firstInOrder = event;
+      this.inOrderAt = at;
+    } else if (at >= last.at) last.next = event;
     else {
-      this.lastInOrder = at;
-      this.inOrder.push(at, this.seq++, event);
+      this.after(delay, event);
+      return;
     }
+    event.at = at;
+    event.seq = this.seq++;
+    event.next = undefined;
+    this.lastInOrder = event;
   }
 
   /** Takes the place of an event in the order of ties. {@link at} schedules it later. */
@@ -65,73 +93,132 @@ export class Loop extends Kernel {
 
   at(at: Instant, seq: number, event: Event): void {
     this.others.push(at, seq, event);
+    this.checkFrom(at);
   }
 
-  /** Cancels an event, unless it has run. */
-  withdraw(handle: number, event: Event): void {
-    this.others.replace(handle, event, this.withdrawn);
+  checkFrom(at: Instant): void {
+    if (at < this.horizon) this.horizon = at;
   }
 
-  scheduled(): readonly Event[] {
-    const events = this.others.all();
-    this.inOrder.forEach((event) => void events.push(event));
-    return events;
+  private overflow(event: Event): void {
+    this.at(event.at, event.seq, event);
+  }
+
+  /** Cancels those of the events that {@link after} has scheduled and that have not run. */
+  withdraw(events: ReadonlySet<Event>): void {
+    for (const event of this.wheel.clear()) this.overflow(event);
+    this.others.replace(events, this.withdrawn);
+  }
+
+  /** The number of messages on their way. */
+  messages(): number {
+    let count = 0;
+    const add = ({ isMessage }: Event) => void (isMessage && count++);
+    for (let each = this.firstInOrder; each !== undefined; each = each.next) add(each);
+    this.wheel.forEach(add);
+    this.others.all().forEach(add);
+    return count;
   }
 
   /** Ties the epochs to a record. */
   follow(timeline: Timeline): void {
     const end = () => {
       this.epoch++;
-      this.epochEnd = Number.NEGATIVE_INFINITY;
+      this.epochEnd = this.horizon = Number.NEGATIVE_INFINITY;
     };
     this.timeline = timeline;
     timeline.tracks.push({ save: () => end });
   }
 
+  override stop(): void {
+    super.stop();
+    this.horizon = Number.NEGATIVE_INFINITY;
+  }
+
   override run(until: Instant, maxEvents = Infinity): ReturnType<Kernel['run']> {
-    const { inOrder, others, control } = this;
     const lastEvent = this.events + maxEvents;
     this.stopping = false;
     while (this.events < lastEvent) {
-      const isInOrder = inOrder.at < others.at || (inOrder.at === others.at && inOrder.second < others.seq);
-      const at = isInOrder ? inOrder.at : others.at;
-      if (at >= control.at || at >= this.epochEnd || at > until) {
-        if (!this.stepWithChecks(until, isInOrder)) return 'done';
-      } else {
-        this.now = at;
-        this.events++;
-        if (isInOrder) inOrder.shift().run();
-        else others.shift().run();
-      }
-      if ((this.stopping as boolean) === true) return 'stopped';
+      if (!this.stepWithChecks(until)) return 'done';
+      if (this.events >= this.fitted.events + EVENTS_PER_FITTING) this.fitWheel();
+      this.horizon = this.stopping ? -Infinity : Math.min(this.others.at, this.control.at, this.epochEnd, until);
+      this.runToHorizon(Math.min(lastEvent - this.events, EVENTS_PER_FITTING));
+      if (this.stopping as boolean) return 'stopped';
     }
     return 'event limit';
   }
 
+  private runToHorizon(maxEvents: number): void {
+    const { wheel } = this;
+    for (let left = maxEvents | 0; left > 0; left--)
+      if (this.isInOrderFirst()) {
+        if (this.inOrderAt >= this.horizon) return;
+        this.now = this.inOrderAt;
+        this.events++;
+        this.shiftInOrder().run();
+      } else {
+        if (wheel.at >= this.horizon) return;
+        this.now = wheel.at;
+        this.events++;
+        wheel.shift().run();
+      }
+  }
+
+  private isInOrderFirst(): boolean {
+    const { inOrderAt, wheel } = this;
+    return inOrderAt < wheel.at || (inOrderAt === wheel.at && seqOf(this.firstInOrder) < seqOf(wheel.first));
+  }
+
+  private shiftInOrder(): Event {
+    const event = this.firstInOrder!;
+    const { next } = event;
+    this.firstInOrder = next;
+    if (next !== undefined) this.inOrderAt = next.at;
+    else {
+      this.inOrderAt = Number.POSITIVE_INFINITY;
+      this.lastInOrder = undefined;
+    }
+    return event;
+  }
+
   /** Runs the next event of any queue. Returns false if none is due by `until`. */
-  private stepWithChecks(until: Instant, isInOrder: boolean): boolean {
-    const { inOrder, others, control } = this;
-    const own = isInOrder ? inOrder.at : others.at;
-    const at = Math.min(own, control.at, until);
+  private stepWithChecks(until: Instant): boolean {
+    const { wheel, others, control } = this;
+    const isInOrder = this.isInOrderFirst();
+    const near = isInOrder ? this.inOrderAt : wheel.at;
+    const at = Math.min(near, others.at, control.at, until);
     if (at >= this.epochEnd) {
       this.epoch++;
       this.epochEnd = this.timeline!.borders[cellAt(this.timeline!, at) + 1] ?? Infinity;
     }
-    if (control.at === at && (own > at || control.seq < (isInOrder ? inOrder.second : others.seq)))
-      return this.step(until);
+    const nearSeq = near === at ? seqOf(isInOrder ? this.firstInOrder : wheel.first) : Infinity;
+    const seq = others.at === at ? Math.min(nearSeq, others.seq) : nearSeq;
+    if (control.at === at && control.seq < seq) return this.step(until);
     this.now = at;
-    if (own > at) return false;
+    if (seq === Infinity) return false;
     this.events++;
-    (isInOrder ? inOrder.shift() : others.shift()).run();
+    (seq < nearSeq ? others.shift() : isInOrder ? this.shiftInOrder() : wheel.shift()).run();
     return true;
   }
+
+  /** Changes the width of the buckets if it is off by more than a factor of two. */
+  private fitWheel(): void {
+    const { wheel, fitted, now, events } = this;
+    const width = (EVENTS_PER_BUCKET * (now - fitted.at)) / (events - fitted.events);
+    this.fitted = { at: now, events };
+    if (width <= 2 * wheel.width && wheel.width <= 2 * width) return;
+    for (const event of wheel.clear()) this.overflow(event);
+    wheel.setWidth(width);
+  }
 }
+
+const seqOf = (event: Event | undefined): number => (event === undefined ? Infinity : event.seq);
 
 class ControlQueue implements EventQueue {
   at: Instant = -0;
   seq = -0;
-
-  constructor(private readonly heap: Heap<number>) {}
+  readonly heap = new Heap<number>();
+  loop: Loop | undefined = undefined;
 
   get size(): number {
     return this.heap.size;
@@ -139,6 +226,7 @@ class ControlQueue implements EventQueue {
 
   push(at: Instant, seq: number, item: number): void {
     this.heap.push(at, seq, item);
+    this.loop!.checkFrom(at);
   }
 
   /** An event in one of the other queues may always be due. */

@@ -42,7 +42,7 @@ export interface LoweredGroup extends Partial<Pick<AnyModel, 'monitor'>> {
   behaviourOf(server: Server): Behaviour;
   /** The resources that keep the station of the general engine. */
   readonly generalStations?: readonly string[];
-  init?(server: Server, durable: unknown): unknown;
+  init?(server: Server, durable: unknown, prepared: unknown): unknown;
   after?(server: Server): void;
   readonly on?: Readonly<Record<string, (server: Server, message: never) => void>>;
 }

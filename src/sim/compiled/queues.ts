@@ -2,6 +2,15 @@
 
 import type { Instant } from '../../kernel/time.js';
 
+/** A request or a job is its own event, and its own entry in a list of events or of waiters. */
+export interface Event {
+  at: Instant;
+  seq: number;
+  next: Event | undefined;
+  readonly isMessage: boolean;
+  run(): void;
+}
+
 const FIRST_CAPACITY = 8;
 
 /** First in, first out. */
@@ -75,15 +84,13 @@ export class Heap<Item> {
     return this.seqs[this.slots[0]!]!;
   }
 
-  /** Returns the slot of the item. */
-  push(at: Instant, seq: number, item: Item): number {
+  push(at: Instant, seq: number, item: Item): void {
     if (this.size === this.slots.length) this.grow(2 * this.size);
     const slot = this.slots[this.size]!;
     this.seqs[slot] = seq;
     this.items[slot] = item;
     this.instants[this.size] = at;
     this.rise(this.size, this.size++);
-    return slot;
   }
 
   shift(): Item {
@@ -137,9 +144,9 @@ export class Heap<Item> {
     return this.items.filter((item) => item !== undefined);
   }
 
-  /** Does nothing if the item has left that slot. */
-  replace(slot: number, item: Item, other: Item): void {
-    if (this.items[slot] === item) this.items[slot] = other;
+  /** Gives the places of some items to another one. */
+  replace(items: ReadonlySet<Item>, other: Item): void {
+    for (const slot of this.slots.subarray(0, this.size)) if (items.has(this.items[slot]!)) this.items[slot] = other;
   }
 
   private grow(capacity: number): void {

@@ -7,7 +7,7 @@ import { unknownOutcome } from '../../model/message.js';
 import type { Connection } from '../calls/connection/pool.js';
 import type { Tokens } from '../calls/identity.js';
 import type { OutgoingRequest, Response } from '../calls/outgoing.js';
-import type { Event } from './loop.js';
+import type { Event } from './queues.js';
 
 /** The name of an operation. There is one such object for each name in a run. */
 export interface Op {
@@ -41,8 +41,9 @@ export const unknown = (why: string): Relayed => ({
   error: unknownOutcome(why),
 });
 
-/** An event that crosses the network. */
-export interface Packet extends Event {
+/** What crosses the network. */
+export interface Packet {
+  run(): void;
   /** The same as a message of the general engine. */
   message(): Message;
 }
@@ -84,7 +85,12 @@ export const UNLISTED = -1;
 export const RECENT = -2;
 
 /** The tier uses it again when the reply has arrived. */
-export class Request implements Packet {
+export class Request implements Packet, Event {
+  /** While it waits at a station, `at` is its arrival there. An unused request leads to the `next` unused one. */
+  at: Instant = -0;
+  seq = 0;
+  next: Event | undefined = undefined;
+
   id = 0;
   from: NodeId = 0;
   key: Json | undefined = undefined;
@@ -105,7 +111,7 @@ export class Request implements Packet {
 
   // At the caller. `caller` is set for as long as the call is direct; see `route.ts`.
   caller: Caller | undefined = undefined;
-  /** The request on whose behalf it is sent. In an unused request, it is the next unused one. */
+  /** The request on whose behalf it is sent. */
   source: Request | undefined = undefined;
   dueAt: Instant = -0;
   /** The `seq` of its timeout event, or else `UNLISTED` or `RECENT`; see `direct.ts`. */
@@ -116,6 +122,10 @@ export class Request implements Packet {
     public server: Receiver,
     public op: Op,
   ) {}
+
+  get isMessage(): true {
+    return true;
+  }
 
   get kind(): 'request' {
     return 'request';

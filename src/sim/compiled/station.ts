@@ -7,6 +7,7 @@
 import type { Gauge } from '../../analysis/record/gauge.js';
 import type { GaugeCell } from '../../analysis/record/time-series.js';
 import type { Visit, VisitRecorder } from '../../analysis/record/visits.js';
+import { objectList } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { ResourceUsage } from '../../model/control-plane.js';
@@ -19,8 +20,7 @@ import { lengthOfWork, noteSlowed, workTime } from '../world/slowness.js';
 import type { OpenStation } from '../world/stations.js';
 import type { Chore, Job, Jobs } from './job.js';
 import type { Loop } from './loop.js';
-import { Ring } from './queues.js';
-import { type Op, Request } from './request.js';
+import { Request } from './request.js';
 
 /** Stands for an unlimited number of servers, so that V8 keeps the counts as small integers. */
 const MANY = 2 ** 30;
@@ -38,9 +38,8 @@ export class Station implements OpenStation {
   private since: Instant = -0;
   private epoch = -1;
   private cell: GaugeCell | undefined = undefined;
-  /** The operation of the last job that has left, and where its visits are recorded. */
-  private lastOp: Op | undefined = undefined;
-  private lastVisits: VisitRecorder | undefined = undefined;
+  /** Where the visits of requests are recorded, by the index of their operation. */
+  private readonly visitsByOp = objectList<VisitRecorder | undefined>();
   private awaited: { readonly before: Instant; left(): void } | undefined = undefined;
   private readonly spans: TracedJobs | undefined;
   readonly series: OpenStation['series'];
@@ -48,8 +47,9 @@ export class Station implements OpenStation {
   private readonly visits: VisitRecorder[] = [];
   /** Whether jobs are measured by their operation. */
   hasClasses = true;
-  /** The arrival of each waiting job or request, and its work. That is `Infinity` for a hold. */
-  private readonly waiting = new Ring<Job | Request>();
+  /** The queue is a list of jobs that wait to work, or of requests that wait to hold a server. */
+  private first: Job | Request | undefined = undefined;
+  private last: Job | Request | undefined = undefined;
 
   constructor(
     private readonly port: StationPort,
@@ -73,7 +73,10 @@ export class Station implements OpenStation {
       job.arrivedAt = this.loop.now;
       job.waited = undefined;
       this.begin(job, work);
-    } else this.wait(work, job);
+    } else {
+      job.ends = work;
+      this.wait(work, job);
+    }
   }
 
   chore(work: Duration, chore: Chore): void {
@@ -126,8 +129,11 @@ export class Station implements OpenStation {
   }
 
   private wait(work: Duration, waiter: Job | Request): void {
-    this.queued++;
-    this.waiting.push(this.loop.now, work, waiter);
+    waiter.at = this.loop.now;
+    waiter.next = undefined;
+    if (this.queued++ === 0) this.first = waiter;
+    else this.last!.next = waiter;
+    this.last = waiter;
     this.spans?.changed('waits', waiter, work);
   }
 
@@ -139,7 +145,7 @@ export class Station implements OpenStation {
     if (this.node.fullSpeed === false) this.beginSlowly(job, work);
     else {
       job.ends = loop.now + work;
-      job.handle = loop.after(work, job);
+      loop.after(work, job);
     }
   }
 
@@ -157,8 +163,9 @@ export class Station implements OpenStation {
     const cell = this.epoch === this.loop.epoch ? this.integrate() : this.settle();
     if (this.series !== undefined) {
       (cell ?? this.gauge.current()).completed++;
-      const isKnown = job.chore === undefined && job.request.op === this.lastOp;
-      (isKnown ? this.lastVisits! : this.visitsFor(job)).ended(job);
+      const { visitsByOp } = this;
+      const index = job.chore === undefined ? job.request.op.index : visitsByOp.length;
+      ((index < visitsByOp.length ? visitsByOp[index] : undefined) ?? this.visitsFor(job)).ended(job);
     }
     if (this.awaited !== undefined && job.arrivedAt < this.awaited.before) this.awaited.left();
     if (this.spans !== undefined) this.spans.left(job);
@@ -167,19 +174,20 @@ export class Station implements OpenStation {
   }
 
   private admitNext(): void {
-    const { waiting, loop } = this;
-    const { at, second: work } = waiting;
+    const { loop } = this;
+    const waiter = this.first!;
+    const { at } = waiter;
+    this.first = waiter.next as Job | Request | undefined;
     this.queued--;
-    if (work < Infinity) {
-      const job = waiting.shift() as Job;
-      job.arrivedAt = at;
-      job.waited = loop.now - at;
-      this.begin(job, work);
-    } else {
-      const job = this.grant(waiting.shift() as Request);
+    if (waiter instanceof Request) {
+      const job = this.grant(waiter);
       job.askedAt = at;
       job.waitedToHold = loop.now - at;
       loop.after(0, job);
+    } else {
+      waiter.arrivedAt = at;
+      waiter.waited = loop.now - at;
+      this.begin(waiter, waiter.ends);
     }
   }
 
@@ -220,9 +228,12 @@ export class Station implements OpenStation {
   }
 
   private visitsFor(job: Job): VisitRecorder {
-    this.lastOp = job.chore ? undefined : job.request.op;
-    this.lastVisits = this.visitsOf(this.classOf(job));
-    return this.lastVisits;
+    const { visitsByOp } = this;
+    const visits = this.visitsOf(this.classOf(job));
+    if (job.chore !== undefined) return visits;
+    while (visitsByOp.length <= job.request.op.index) visitsByOp.push(undefined);
+    visitsByOp[job.request.op.index] = visits;
+    return visits;
   }
 
   private classOf(of: Job | Request): string | undefined {
@@ -252,7 +263,7 @@ export class Station implements OpenStation {
     const { node, loop } = this;
     if (node.slowness !== 1) noteSlowed(node);
     job.ends = workTime(node, loop.now) + work;
-    job.handle = loop.after(lengthOfWork(node, work), job);
+    loop.after(lengthOfWork(node, work), job);
   }
 
   /** After a pause, the event of a job comes too early. */
@@ -266,14 +277,13 @@ export class Station implements OpenStation {
   catchUp(job: Job): void {
     const { node, loop } = this;
     if (node.mode === 'paused') node.frozen.push(job as Node['frozen'][number]);
-    else job.handle = loop.after(Math.max(0, lengthOfWork(node, job.ends - workTime(node, loop.now))), job);
+    else loop.after(Math.max(0, lengthOfWork(node, job.ends - workTime(node, loop.now))), job);
   }
 
   changeSpeed(): void {
-    for (const job of this.working()) {
-      this.loop.withdraw(job.handle, job);
-      this.catchUp(job);
-    }
+    const working = this.working();
+    if (working.length > 0) this.loop.withdraw(new Set(working));
+    for (const job of working) this.catchUp(job);
   }
 
   crash(): void {
@@ -283,7 +293,7 @@ export class Station implements OpenStation {
       this.spans?.left(of);
     });
     this.settle();
-    while (this.waiting.size > 0) this.waiting.shift();
+    this.first = this.last = undefined;
     this.inService = this.queued = 0;
   }
 
@@ -307,7 +317,7 @@ export class Station implements OpenStation {
   }
 
   occupancy() {
-    return { waiting: this.waiting.size, inService: this.inService };
+    return { waiting: this.queued, inService: this.inService };
   }
 
   usage(): ResourceUsage {
@@ -317,11 +327,11 @@ export class Station implements OpenStation {
   }
 
   queueLength(): number {
-    return this.waiting.size;
+    return this.queued;
   }
 
   backlog(): number {
-    return this.spec.isInternal ? 0 : this.waiting.size;
+    return this.spec.isInternal ? 0 : this.queued;
   }
 
   /** Of the general engine, only the handshake of a connection has work at a compiled node. */
@@ -354,7 +364,7 @@ export class Station implements OpenStation {
         of,
       );
     const holding = this.inService === 0 ? [] : this.jobs.all.filter(({ held }) => held === this);
-    this.waiting.forEach((of, at) => void visit(of, at, now - at));
+    for (let each = this.first; each !== undefined; each = each.next as typeof each) visit(each, each.at, now - each.at);
     for (const job of this.working()) visit(job, job.arrivedAt, job.waited);
     for (const job of holding.sort((a, b) => a.askedAt - b.askedAt))
       visit(job, job.askedAt, job.waitedToHold);

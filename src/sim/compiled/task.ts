@@ -39,7 +39,8 @@ class Counts {
 
 export class Task extends Job implements Caller {
   private readonly server: Server;
-  private next: Instruction | undefined = undefined;
+  /** The next instruction. */
+  private step: Instruction | undefined = undefined;
   /** The operation that its calls inherit. */
   private op: Op | undefined = undefined;
   /** Set for a branch. */
@@ -66,12 +67,12 @@ export class Task extends Job implements Caller {
   /** Runs instructions until one of them waits. A request that has just got its thread begins with the first one. */
   override proceed(begins: boolean): void {
     const { request } = this;
-    let at = this.next;
+    let at = this.step;
     if (begins === true && this.fork === undefined)
       ({ first: at, op: this.op } = this.program.entryOf(request.op));
-    for (; at !== undefined; at = this.next) {
+    for (; at !== undefined; at = this.step) {
       if ((this.isOpen === true || request.extras !== undefined) && at.isStep && this.endsBefore(at)) break;
-      this.next = at.next;
+      this.step = at.next;
       if (at.station !== undefined) at.station.work(at.time ?? at.draw!(), this);
       else if (at.callee !== undefined) this.call(at);
       else if (at.opcode === 'fork') this.split(at);
@@ -101,18 +102,18 @@ export class Task extends Job implements Caller {
     const { last } = this;
     switch (at.opcode) {
       case 'if missing':
-        if (last === MISSING) this.next = at.targets[0];
+        if (last === MISSING) this.step = at.targets[0];
         return;
       case 'end':
         if (at.draw !== undefined && at.draw() >= at.amounts[0]!) return;
         if (at.failure !== undefined) this.failWith(at.failure);
-        this.next = undefined;
+        this.step = undefined;
         return;
       case 'if failed':
       case 'if no':
         if (last === undefined || last.ok || (last.status === 'no') !== (at.opcode === 'if no')) return;
         this.isOpen = false;
-        this.next = at.targets[0];
+        this.step = at.targets[0];
         return;
       case 'choose':
         this.choose(at);
@@ -121,7 +122,7 @@ export class Task extends Job implements Caller {
         this.trunk.counted().rounds.delete(at.name);
         return;
       case 'again':
-        if (!this.isOpen && this.trunk.counted().next(at.name) < at.amounts[0]!) this.next = at.targets[0];
+        if (!this.isOpen && this.trunk.counted().next(at.name) < at.amounts[0]!) this.step = at.targets[0];
     }
   }
 
@@ -130,7 +131,7 @@ export class Task extends Job implements Caller {
     let draw = drawFrom(this.request.identity!.operationSeed, purpose);
     let way = 0;
     for (; way < amounts.length && draw >= amounts[way]!; way++) draw -= amounts[way]!;
-    if (way < amounts.length) this.next = targets[way];
+    if (way < amounts.length) this.step = targets[way];
   }
 
   private finish(): void {
@@ -223,7 +224,7 @@ export class Task extends Job implements Caller {
       const branch = this.jobs.take(request) as Task;
       branch.fork = fork;
       branch.op = this.op;
-      branch.next = first;
+      branch.step = first;
       branch.value = this.value;
       if (request.identity !== undefined)
         branch.counted().branch = mix(this.counted().branch, ++this.counted().branches);

@@ -18,7 +18,7 @@ import type { Node } from '../world/node.js';
 import type { Trace } from '../world/trace.js';
 import type { World } from '../world/world.js';
 import { DirectCalls, promote } from './direct.js';
-import type { Loop } from './loop.js';
+import { Action, type Loop } from './loop.js';
 import { type Op, type Packet, Request, type Sender } from './request.js';
 
 /** What the tier needs of a compiled node; see `server.ts`. */
@@ -42,7 +42,9 @@ export class Tier implements Carrier, Sender {
   readonly openIds = new Set<number>();
   /** The latency if it is constant, or else -1. */
   private readonly latency: Duration;
-  /** The unused requests, which are linked by their `source`. */
+  /** Whether the latency is constant, no message is lost, and none is traced. */
+  private readonly isSimple: boolean;
+  /** The first unused request. */
   private free: Request | undefined = undefined;
   private lastOp: Op | undefined = undefined;
   private readonly ops = new Map<string, Op>();
@@ -58,6 +60,7 @@ export class Tier implements Carrier, Sender {
     this.calls = world.callers.calls;
     this.network = world.network;
     this.latency = world.topology === undefined ? world.network.always : -1;
+    this.isSimple = this.latency >= 0 && !isLossy && trace === undefined;
     this.direct = new DirectCalls(this.loop, this.calls.timeouts);
     this.loop.follow(world.recorder);
     this.calls.carrier = this;
@@ -99,7 +102,7 @@ export class Tier implements Carrier, Sender {
   take(sender: Sender, server: Endpoint, op: Op): Request {
     const request = this.free;
     if (request === undefined) return new Request(sender, server, op);
-    this.free = request.source;
+    this.free = request.next as Request | undefined;
     request.sender = sender;
     request.server = server;
     request.op = op;
@@ -108,7 +111,7 @@ export class Tier implements Carrier, Sender {
 
   release(request: Request): void {
     request.outcome = request.seen = request.extras = undefined;
-    request.source = this.free;
+    request.next = this.free;
     this.free = request;
   }
 
@@ -184,6 +187,14 @@ export class Tier implements Carrier, Sender {
 
   /** Sends a request or its reply. */
   transmit(from: NodeId, to: NodeId, request: Request): void {
+    const { network } = this;
+    if (this.isSimple === true && from !== to && network.rules.length === 0 && request.extras?.isTraced !== true) {
+      network.sent++;
+      this.loop.afterLatency(this.latency, request);
+    } else this.transmitWithChecks(from, to, request);
+  }
+
+  private transmitWithChecks(from: NodeId, to: NodeId, request: Request): void {
     if (
       from === to ||
       request.extras?.isTraced === true ||
@@ -192,14 +203,20 @@ export class Tier implements Carrier, Sender {
       promote(request);
       this.world.send(from, to, request.message());
       this.release(request);
-    } else this.carry(from, to, request);
+    } else this.loop.afterLatency(this.latencyOf(from, to, request), request);
   }
 
+  /** Sends a message of a model's own protocol, on a link that no fault affects. */
   carry(from: NodeId, to: NodeId, packet: Packet): void {
+    this.loop.after(this.latencyOf(from, to, packet), new Action(() => packet.run(), true));
+  }
+
+  /** Records that a packet is sent. */
+  private latencyOf(from: NodeId, to: NodeId, packet: Packet): Duration {
     const latency = this.latency >= 0 ? this.latency : this.network.latency(from, to);
     this.network.sent++;
-    this.loop.afterLatency(latency, packet);
     if (this.trace !== undefined) this.note(this.trace, from, to, packet, latency);
+    return latency;
   }
 
   /** A request or its reply reaches a node that a fault affects. */
@@ -211,7 +228,7 @@ export class Tier implements Carrier, Sender {
 
   /** The number of packets on their way. */
   pending(): number {
-    return this.loop.scheduled().filter((event) => 'message' in event).length;
+    return this.loop.messages();
   }
 
   private note(trace: Trace, from: NodeId, to: NodeId, packet: Packet, latency: Duration): void {

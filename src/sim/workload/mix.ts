@@ -12,12 +12,16 @@ import { keyPicker } from '../../language/keys/index.js';
 import { ownKey, unownedKey } from '../../language/keys/own.js';
 import type { RequestSpec } from '../../model/message.js';
 import { DELETE, type OperationKinds } from '../../model/operations.js';
+import { ReadAhead } from '../world/read-ahead.js';
 import type { ClientGroup } from './client-group.js';
 
 /** Operations without a value; all others carry a unique one. */
 const WITHOUT_VALUE = ['read', 'get', 'request', 'dequeue', 'generate', 'pop', 'peek', 'acquire', 'release'];
 
-interface Kind {
+const KEYS_MAX = 64;
+
+export interface Kind {
+  readonly index: number;
   readonly f: string;
   readonly weight: number;
   readonly value: 'none' | 'new' | 'tombstone' | 'seen and new';
@@ -27,8 +31,12 @@ export class Mix {
   /** Whether the mix includes `cas` operations, which need the values reported to {@link saw}. */
   readonly compares: boolean;
   private readonly kinds: readonly Kind[];
-  private readonly draw: Stream;
+  private readonly draws: ReadAhead;
   private readonly key: () => number;
+  /** Keys are drawn in batches, so that the processor overlaps their searches. */
+  private readonly keys = [0];
+  private taken = 1;
+  private readonly keysMax: number;
   private readonly lastSeen = new Map<Json, Json>();
   private written = 0;
 
@@ -39,7 +47,8 @@ export class Mix {
     kinds: OperationKinds,
     clients = () => 0,
   ) {
-    this.kinds = mapped(group.operations, ({ f, weight }) => ({
+    this.kinds = mapped(group.operations, ({ f, weight }, index) => ({
+      index,
       f,
       weight,
       value:
@@ -52,31 +61,49 @@ export class Mix {
               : 'new',
     }));
     this.compares = this.kinds.some(({ f }) => f === 'cas');
-    this.draw = stream('operations');
+    this.draws = new ReadAhead(() => stream('operations'));
     const pick = keyPicker(group.keys, stream('keys'));
+    const isPure = !stream('keys').isBranching && !('keyword' in group.keys) && group.keys.count < ownKey(0);
+    this.keysMax = isPure ? KEYS_MAX : 1;
     this.key = group.keys.count < ownKey(0) ? pick : () => unownedKey(pick(), clients());
   }
 
   /** The next operation. `own` is the key of its client, if the group has `keys: own`. */
   next(own?: number): RequestSpec {
-    const { f, value } = this.kinds.length === 1 ? this.kinds[0]! : this.pick();
-    const key = own ?? this.key();
-    if (value === 'none') return { f, key, value: null };
+    const kind = this.nextKind();
+    const key = own ?? this.nextKey();
+    return { f: kind.f, key, value: this.valueFor(kind, key) };
+  }
+
+  nextKind(): Kind {
+    const { kinds } = this;
+    if (kinds.length === 1) return kinds[0]!;
+    let i = 0;
+    for (let u = this.draws.batch[this.draws.next()]!; i < kinds.length - 1 && u >= kinds[i]!.weight; i++)
+      u -= kinds[i]!.weight;
+    return kinds[i]!;
+  }
+
+  nextKey(): number {
+    const { keys } = this;
+    if (this.taken === keys.length) {
+      if (keys.length < this.keysMax) keys.push(0);
+      for (let i = 0; i < keys.length; i++) keys[i] = this.key();
+      this.taken = 0;
+    }
+    return keys[this.taken++]!;
+  }
+
+  valueFor({ value }: Kind, key: number): Json {
+    if (value === 'none') return null;
     this.written++;
     // A tombstone must differ from the values that other client groups write.
-    if (value === 'tombstone') return { f, key, value: -this.written };
-    return { f, key, value: value === 'new' ? this.written : [this.lastSeen.get(key) ?? null, this.written] };
+    if (value === 'tombstone') return -this.written;
+    return value === 'new' ? this.written : [this.lastSeen.get(key) ?? null, this.written];
   }
 
   /** Records the value that a client has read, which the next `cas` on the key will expect. */
   saw(key: Json, value: Json): void {
     this.lastSeen.set(key, value);
-  }
-
-  private pick(): Kind {
-    const { kinds } = this;
-    let i = 0;
-    for (let u = this.draw(); i < kinds.length - 1 && u >= kinds[i]!.weight; i++) u -= kinds[i]!.weight;
-    return kinds[i]!;
   }
 }

@@ -13,7 +13,7 @@ import { MEASURE, MeasureRecorder, sampleIn } from '../../analysis/record/measur
 import { overdueIn } from '../../analysis/record/overdue.js';
 import { totalIn } from '../../analysis/record/query.js';
 import type { SeriesRecorder } from '../../analysis/record/recorder.js';
-import { numbers } from '../../analysis/record/track.js';
+import { type Clock, numbers } from '../../analysis/record/track.js';
 import type { MeasureRecord } from '../../analysis/run-record.js';
 import { put } from '../../kernel/collect.js';
 import { hashOfNumber } from '../../kernel/digest.js';
@@ -41,7 +41,28 @@ interface Measure {
 /** Records `count` equal values that belong to the instant `at`. With `isUndecided`, a duration is the time so far. */
 export type NoteMany = (at: Instant, value: number, count: number, isUndecided?: boolean) => void;
 
-export type Reporter = (value: number) => void;
+const HASH_OF_0 = hashOfNumber(0);
+const HASH_OF_1 = hashOfNumber(1);
+
+/** Like `MeasureRegistry.report` without its look-ups, for a measure that is not `elapsed`. */
+export class Reporter {
+  constructor(
+    private readonly registry: MeasureRegistry,
+    private readonly measure: Measure,
+    private readonly clock: Clock,
+  ) {}
+
+  report(value: number): void {
+    const { registry, measure } = this;
+    const { now } = this.clock;
+    if (registry.taps !== undefined || now < measure.changedAt) {
+      registry.report(measure.series.identity.group, measure.series.identity.name, value);
+      return;
+    }
+    registry.checksum = (registry.checksum + (value === 1 ? HASH_OF_1 : Object.is(value, 0) ? HASH_OF_0 : hashOfNumber(value))) | 0;
+    measure.series.addNow(value);
+  }
+}
 
 export class MeasureRegistry {
   /** Listeners for every value, by `group.key`. */
@@ -104,16 +125,8 @@ export class MeasureRegistry {
     this.record(group, key, Number(value), options);
   }
 
-  /** Like {@link report} without its look-ups, for a measure that is not `elapsed`. */
   reporter(group: string, key: string): Reporter {
-    const measure = this.groups.get(group)!.get(key)!;
-    const { clock } = this.recorder;
-    return (value) => {
-      this.addToChecksum(value, 1);
-      if (clock.now < measure.changedAt && clock.now > 0) measure.changedAt = clock.now;
-      if (this.taps === undefined) measure.series.add(clock.now, value);
-      else this.add(measure, clock.now, value, undefined);
-    };
+    return new Reporter(this, this.groups.get(group)!.get(key)!, this.recorder.clock);
   }
 
   /** Records the value of work that began at `since`. */

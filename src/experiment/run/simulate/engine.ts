@@ -25,6 +25,7 @@ import { needsOf } from './needs.js';
 const OPTIONS: Accepted = {
   any: [
     'seed',
+    'addressSeed',
     'histories',
     'isShown',
     'isNew',

@@ -58,7 +58,7 @@ export class Connection {
   /** The attempts that use it or wait for it. */
   readonly attempts: Attempt[] = [];
   idleTimeout: Duration;
-  idleSince: Instant = 0;
+  idleSince: Instant = -0;
   expiresAt: Instant = Infinity;
   /** When the pool next checks whether it is idle or old. */
   checkAt: Instant = Infinity;
