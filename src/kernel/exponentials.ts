@@ -12,7 +12,7 @@ const BATCH_MAX = 64;
 
 export class Exponentials {
   /** Precomputed values, stored in reverse order of use. */
-  private readonly batch: number[] = [];
+  private readonly batch = [Number.NaN];
   private left = 0;
   private uniform: Stream | undefined = undefined;
 
@@ -31,7 +31,7 @@ export class Exponentials {
   private refill(): void {
     this.uniform ??= this.stream();
     const { batch, mean, uniform } = this;
-    if (batch.length < (uniform.isBranching ? 1 : BATCH_MAX)) batch.push(Number.NaN);
+    if (batch.length < BATCH_MAX && !uniform.isBranching) batch.push(Number.NaN);
     this.left = batch.length;
     for (let i = batch.length - 1; i >= 0; i--) batch[i] = uniform();
     for (let i = 0; i < batch.length; i++) batch[i] = wholeNs(0 - mean * log(1 - batch[i]!));

@@ -1,7 +1,9 @@
-/** The queues of the compiled tier, against plain lists. */
+/** The queues and the loop of the compiled tier, against plain lists. */
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { createStreams } from '../../src/kernel/random.js';
+import { Action, Loop } from '../../src/sim/compiled/loop.js';
 import { Heap, Ring } from '../../src/sim/compiled/queues.js';
 
 /** An instant to add, or `null` to take the first entry. */
@@ -26,3 +28,44 @@ test.each([
   });
   fc.assert(holds, { numRuns: 40, seed: 1 });
 });
+
+test.each([
+  ['of similar length', [1e6], 0],
+  ['of very different lengths', [1e3, 1e6, 1e9], 0],
+  ['with many ties', [4], 0],
+  ['near the end of virtual time', [1e6], 2 ** 53 - 1e12],
+])(
+  'the loop runs events with delays %s by instant, and ties in the order of scheduling',
+  (_, scales, from) => {
+    const draw = createStreams('1').named('delays');
+    const loop = new Loop();
+    loop.follow({ clock: loop, borders: [0], tracks: [] });
+    const scheduled: { at: number; number: number }[] = [];
+    const withdrawn = new Set<number>();
+    const ran: typeof scheduled = [];
+    const control = loop.handler((_a, _b, run) => (run as () => void)());
+    const schedule = () => {
+      if (scheduled.length === 8000) return;
+      const delay = Math.floor(draw() * scales[Math.floor(draw() * scales.length)]!);
+      const number = scheduled.push({ at: loop.now + delay, number: scheduled.length }) - 1;
+      const run = () => {
+        ran.push({ at: loop.now, number });
+        schedule();
+      };
+      const [event, how] = [new Action(run), draw()];
+      if (how < 0.1) loop.post(loop.now + delay, control, 0, 0, run);
+      else if (how < 0.4) loop.afterLatency(delay, event);
+      else loop.after(delay, event);
+      if (how < 0.995) return;
+      loop.withdraw(new Set([event]));
+      withdrawn.add(number);
+      schedule();
+    };
+    loop.run(from);
+    for (let i = 0; i < 200; i++) schedule();
+    while (loop.run(Number.MAX_SAFE_INTEGER, 777) !== 'done');
+    expect(withdrawn.size).toBeGreaterThan(10);
+    expect(loop.events).toBe(8000 - withdrawn.size);
+    expect(ran).toEqual(scheduled.filter(({ number }) => !withdrawn.has(number)).sort((a, b) => a.at - b.at));
+  },
+);

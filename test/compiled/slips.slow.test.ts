@@ -10,7 +10,12 @@ const SYSTEMS_MAX = 150;
 
 /** The file in a folder `compiled/`, a text in it, and its replacement. */
 const SLIPS = {
-  'a message loses a tie with work': ['loop', 'inOrder.second < others.seq);', 'false);'],
+  'a message loses a tie with work': ['loop', 'seqOf(this.firstInOrder) < seqOf(wheel.first)', 'false'],
+  'simultaneous work ends in reverse order': [
+    'wheel',
+    'next === undefined || at < next.at',
+    'next === undefined || at <= next.at',
+  ],
   'a queue admits one request too many': ['station', 'this.queued < this.spec', 'this.queued <= this.spec'],
   'waiting jobs are not present': ['station', 'time * (inService + queued)', 'time * inService'],
   'a timeout is 1 ns late': ['direct', 'request.dueAt + timeout', 'request.dueAt + timeout + 1'],
@@ -78,7 +83,7 @@ test('a copy without a slip passes on the same systems', async () => {
 });
 
 test('a failure shrinks, and shows the first differing operation', async () => {
-  const slip = ['tier', 'afterLatency(latency,', 'afterLatency(latency + 1,'] as const;
+  const slip = ['loop', 'const at = this.now + delay;', 'const at = this.now + delay + 1;'] as const;
   const [found, shrunk] = [await failureWith(slip), await failureWith(slip, true)];
   const sizeOf = (failure: string) => failure.split('\n').at(-1)!.length;
   expect(shrunk).toMatch(/^The first differing operation:\n {2}general: {2}\{"id":0,/);

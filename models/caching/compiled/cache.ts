@@ -3,14 +3,17 @@
 import type { Draw, Json } from '../../../src/model/index.js';
 import {
   type Behaviour,
+  byIndex,
   type Caller,
   isEmpty,
+  itemAt,
   type Job,
   KNOWN_NULL,
   type Lowering,
   OK,
   type Op,
   type Outcome,
+  putAt,
   type Reporter,
   type Request,
   type Response,
@@ -75,7 +78,8 @@ export const cacheLowering: Lowering = {
 
 /** Nothing reads the times of an entry here, so those without a value can be one object. */
 const NULL_ENTRY = { result: ok(null), took: null, storedAt: -0 };
-const sharedEntry: State['entries']['shared'] = (entry) => (entry.result === NULL_ENTRY.result ? NULL_ENTRY : entry);
+const sharedEntry: State['entries']['shared'] = (entry) =>
+  entry.result === NULL_ENTRY.result ? NULL_ENTRY : entry;
 
 type Action = 'read' | 'fill' | 'set' | 'delete';
 
@@ -87,13 +91,17 @@ class Cache implements Behaviour, Caller {
   private readonly isAlone: boolean;
   private readonly measures: Record<'hit' | 'fetch' | 'wait', Reporter>;
   /** By the index of the operation. */
-  private readonly actions: Action[] = [];
+  private readonly actions = byIndex<Action>();
 
   constructor(private readonly server: Server) {
     this.ctx = server.node.ctx;
     this.threads = server.station('threads');
     this.service = server.node.ctx.params.service;
-    this.measures = { hit: server.measure('hit'), fetch: server.measure('fetch'), wait: server.measure('wait') };
+    this.measures = {
+      hit: server.measure('hit'),
+      fetch: server.measure('fetch'),
+      wait: server.measure('wait'),
+    };
     this.isAlone = this.ctx.members.length === 1;
     this.hasPlainRatio = hasPlainRatio(this.ctx.params);
   }
@@ -101,7 +109,8 @@ class Cache implements Behaviour, Caller {
   receive(request: Request): void {
     const { server } = this;
     const holder = this.isAlone ? server.id : this.state.placement.holders(request.key ?? null)[0]!;
-    this.actions[request.op.index] ??= this.actionOf(request);
+    if (itemAt(this.actions, request.op.index) === undefined)
+      putAt(this.actions, request.op.index, this.actionOf(request));
     server.addTasks(1);
     if (holder === server.id) this.threads.work(this.service(), server.jobs.take(request));
     else server.relay(this, request, holder);

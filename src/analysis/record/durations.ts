@@ -47,7 +47,8 @@ export function addDurations(cell: Durations, duration: Duration, count: number)
 
 const ownHistogram = (cell: Durations): Histogram => (cell.histogram ??= createHistogram());
 
-const UNUSED = Array.from({ length: BATCH_MAX }, () => Number.NaN);
+const UNUSED = emptyBatch();
+while (UNUSED.length < BATCH_MAX) UNUSED.push(Number.NaN);
 
 function makeRoom(cell: Durations): void {
   const { batch, size } = cell;

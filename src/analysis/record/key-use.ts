@@ -17,6 +17,8 @@ export class KeyUseRecorder {
   private keys = new Map<string | number, KeyUse & { total: number }>();
   /** The number of uses of keys that were not in the table. Counting starts when keys are first discarded. */
   private misses: number | undefined = undefined;
+  /** The cell of the last use, and its start. */
+  private last = { cell: undefined as GaugeCell | undefined, start: -0 };
 
   constructor(private readonly timeline: Timeline) {}
 
@@ -24,12 +26,15 @@ export class KeyUseRecorder {
   add(cell: GaugeCell, at: Instant, area: number, key: string | number, keyClass?: string): void {
     const known = this.keys.get(key);
     if (known === undefined && this.misses !== undefined && ++this.misses % SAMPLE_INTERVAL !== 0) return;
-    const start = this.timeline.borders[cellAt(this.timeline, at)]!;
+    if (cell !== this.last.cell)
+      this.last = { cell, start: this.timeline.borders[cellAt(this.timeline, at)]! };
+    const { start } = this.last;
     const use = known ?? put(this.keys, key, { keyClass, total: 0, areas: [start, 0] });
     const { areas } = use;
     let i = areas.length;
     while (i > 0 && areas[i - 2]! >= start) i -= 2;
-    if (areas[i] !== start) areas.splice(i, 0, start, 0);
+    if (i === areas.length) areas.push(start, 0);
+    else if (areas[i] !== start) areas.splice(i, 0, start, 0);
     areas[i + 1]! += area;
     use.total += area;
     cell.busiestKey = Math.max(cell.busiestKey, areas[i + 1]!);

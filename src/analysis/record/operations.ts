@@ -1,6 +1,6 @@
 /** Records the operations of a client group in its flows. The definitions are in `metrics/metrics.ts`. */
 
-import { put } from '../../kernel/collect.js';
+import { objectList, put } from '../../kernel/collect.js';
 import { type ErrorCode, isAbort } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
 import type { Instant } from '../../kernel/time.js';
@@ -20,8 +20,6 @@ export class OpenOperation {
   client = 0;
   part: Part | undefined = undefined;
   nextFree: OpenOperation | undefined = undefined;
-  /** What the clients keep with the object, to use again with it. */
-  attached: unknown = undefined;
   /** Its number among all operations, among those of its name, and among those of its class of keys. */
   inAll = 0;
   inName = 0;
@@ -90,10 +88,12 @@ export interface OperationOptions {
 }
 
 export class OperationRecorder {
-  readonly listeners: OperationListener[] = [];
+  readonly listeners = objectList<OperationListener>();
+  /** Clients may replace it, to keep their own fields in the same object. */
+  create = (): OpenOperation => new OpenOperation();
   private awaited = { until: -Infinity, ended() {} };
-  private readonly parts: Part[] = [];
-  private readonly all: OpenOperation[] = [];
+  private readonly parts = objectList<Part>();
+  private readonly all = objectList<OpenOperation>();
   private free: OpenOperation | undefined = undefined;
   private readonly outages = new Map<string | undefined, OutageRecorder>();
 
@@ -111,7 +111,7 @@ export class OperationRecorder {
   }
 
   beginIn(part: Part, key: Json | undefined, client: number): OpenOperation {
-    const operation = this.free ?? this.all[this.all.push(new OpenOperation()) - 1]!;
+    const operation = this.free ?? this.all[this.all.push(this.create()) - 1]!;
     this.free = operation.nextFree;
     operation.dueAt = this.timeline.clock.now;
     operation.key = key;

@@ -9,8 +9,8 @@ import type { Models } from '../../scenario/source.js';
 import { asSimulated, entriesOf } from '../../scenario/timing.js';
 import { hasRealServer } from './determinism/unrepeatable.js';
 import { isSameData } from './same-data.js';
-import { preparationOf, preparedAt } from './simulate/preparation.js';
-import { Run, type SimulateOptions, simulate, withFallback } from './simulate.js';
+import { preparedAt } from './simulate/preparation.js';
+import { preparationFor, Run, type SimulateOptions, type simulate, withFallback } from './simulate.js';
 
 /** The number of open runs, and of those of one scenario. Its first seeds stay, because they are the ones that go on. */
 const RUNS_MAX = 8;
@@ -40,7 +40,7 @@ function withOpenRun<T>(
 ): T {
   const { seed, queue = 'fast', shuffleTies = false, histories = 'all', isShown = true, trace } = options;
   const system = [
-    identityOf(scenario, models, seed),
+    identityOf(scenario, models, options),
     models,
     queue,
     shuffleTies,
@@ -75,10 +75,10 @@ export const simulateOrContinue: typeof simulate = (scenario, models, options) =
   withRun(scenario, models, options, (run) => run.read(scenario, options));
 
 /** All that decides the course of a run and what it records, which does not include its times. */
-function identityOf(stated: Scenario, models: Models, seed: string): unknown {
-  const scenario = asSimulated(stated, seed);
+function identityOf(stated: Scenario, models: Models, options: SimulateOptions): unknown {
+  const scenario = asSimulated(stated, options.seed);
   const { warmUp, warmUpBy, duration, timing, stopsIfHopeless, maxEvents, faults, ...rest } = scenario;
-  return [rest, entriesOf(faults), preparationOf(scenario, models, simulate) && preparedAt(scenario)];
+  return [rest, entriesOf(faults), preparationFor(scenario, models, options) && preparedAt(scenario)];
 }
 
 /** Node and Chromium tell the size of the heap. Elsewhere no run stays open. */

@@ -123,6 +123,16 @@ export interface Simulated {
 export const simulate = (scenario: Scenario, models: Models, options: SimulateOptions): Simulated =>
   withFallback(options, (own) => new Run(scenario, models, own).read(scenario, own));
 
+const simulateOnGeneral: typeof simulate = (scenario, models, options) =>
+  simulate(scenario, models, { ...options, engine: 'general' });
+
+/** The state in which the nodes begin. If the general engine is asked for, it also makes the pilot runs. */
+export const preparationFor = (
+  scenario: Scenario,
+  models: Models,
+  { engine }: Pick<SimulateOptions, 'engine'>,
+) => preparationOf(scenario, models, engine === 'general' ? simulateOnGeneral : simulate);
+
 /** Calls `run` again, with options for the general engine, if the compiled tier gives up on the way. */
 export function withFallback<Options extends SimulateOptions, T>(
   options: Options,
@@ -163,7 +173,7 @@ export class Run {
     const scenario = asSimulated(stated, options.seed);
     const needs = needsOf(scenario);
     const trace = options.trace && createTrace(options.trace.from, options.trace.to, options.trace.max);
-    const preparation = options.preparation ?? preparationOf(scenario, models, simulate);
+    const preparation = options.preparation ?? preparationFor(scenario, models, options);
     [this.current, this.trace, this.preparation] = [scenario, trace, preparation];
     this.oneWindow = options.hasOneWindow ? createGrid(scenario, [], Number(scenario.duration)) : undefined;
     const borders = this.bordersOf(stated);

@@ -36,11 +36,11 @@ const AFTER_SILENCE: Backoff = { kind: 'exponential', base: SECOND, cap: 8 * SEC
 export const usesPrimary = (balance: Balance | undefined): balance is PrimaryBalance =>
   balance?.kind === 'primary' || balance?.kind === 'read-replicas';
 
-const isRead = (request: RequestSpec, { kinds }: PrimaryPort): boolean =>
+const isRead = (request: RequestSpec, kinds: OperationKinds): boolean =>
   kinds.isRead(request.f) || isReadOnlyTransaction(request);
 
 export function primaryBalancer(balance: PrimaryBalance, policy: Policy, port: PrimaryPort): Balancer {
-  const { members, promotions, now } = port;
+  const { members, promotions, now, kinds } = port;
   let known = 0;
   let current = members[0]!;
   const primary = (): NodeId => {
@@ -57,7 +57,7 @@ export function primaryBalancer(balance: PrimaryBalance, policy: Policy, port: P
     pick: primary,
     // A primary that is busy redirects to itself. Until the first election has ended, writes wait for its result.
     follows: (from, to, request, sentAt) =>
-      to === from || sentAt < (promotions[0]?.at ?? Infinity) || isRead(request, port),
+      to === from || sentAt < (promotions[0]?.at ?? Infinity) || isRead(request, kinds),
   };
   return balance.kind === 'primary' ? toPrimary : withReplicas(toPrimary, primary, policy, port);
 }
@@ -73,7 +73,7 @@ interface Outage {
 
 /** Sends reads to the healthy replicas in turn. Uses the primary if it is nearer than every healthy replica. */
 function withReplicas(writes: Balancer, primary: () => NodeId, policy: Policy, port: PrimaryPort): Balancer {
-  const { members, now } = port;
+  const { members, now, kinds } = port;
   const ejector = createEjector(policy.eject, members, now);
   const afterRefusal = policy.reconnect.kind === 'none' ? AFTER_REFUSAL : policy.reconnect;
   const outages = new Map<NodeId, Outage>();
@@ -117,8 +117,9 @@ function withReplicas(writes: Balancer, primary: () => NodeId, policy: Policy, p
   return {
     isFinal: true,
     // If all nodes seem to be down, reads try them in turn.
-    pick: (request) => (isRead(request, port) ? (healthy() ?? members[turn++ % members.length]!) : primary()),
-    next: (last, request) => (isRead(request, port) ? (healthy(last) ?? last) : primary()),
+    pick: (request) =>
+      isRead(request, kinds) ? (healthy() ?? members[turn++ % members.length]!) : primary(),
+    next: (last, request) => (isRead(request, kinds) ? (healthy(last) ?? last) : primary()),
     follows(from, to, request, sentAt) {
       if (to !== undefined) responded(from);
       return writes.follows!(from, to, request, sentAt);
@@ -131,7 +132,7 @@ function withReplicas(writes: Balancer, primary: () => NodeId, policy: Policy, p
       ejector?.ended(member, false);
       if (cause === 'refused') {
         skip(member, afterRefusal, sentAt);
-        return isRead(request, port) ? healthy(member) : undefined;
+        return isRead(request, kinds) ? healthy(member) : undefined;
       }
       if (cause !== 'timeout') responded(member);
       // A single slow query does not mark the node as unresponsive if the node has answered other requests since.

@@ -3,12 +3,11 @@
 import type { Reported } from '../../analysis/history/history.js';
 import {
   type Ending,
-  type OpenOperation,
+  OpenOperation,
   type OperationRecorder,
   type Part,
   OK as SUCCESS,
 } from '../../analysis/record/operations.js';
-import { objectList } from '../../kernel/collect.js';
 import type { Json } from '../../kernel/json.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { openLoop } from '../../language/arrivals/index.js';
@@ -34,18 +33,18 @@ import type { Recorder } from '../workload/recorder.js';
 import { type Session, Sessions } from '../workload/sessions.js';
 import { compileDraw } from '../world/draw.js';
 import type { Group, Node } from '../world/node.js';
+import { type ByIndex, byIndex, itemAt, putAt } from './by-index.js';
 import { Action } from './loop.js';
 import { type Caller, OK, type Op, Request } from './request.js';
 import { Route } from './route.js';
 import type { Tier } from './tier.js';
 
 interface Client {
-  readonly group: CompiledClients;
   readonly number: number;
   readonly node: Node;
   readonly edge: Edge;
   /** By the index of the operation. */
-  readonly routes: Route[];
+  readonly routes: ByIndex<Route>;
   /** The end of its think time. */
   readonly wake: Action;
 }
@@ -58,25 +57,23 @@ interface Named {
   readonly needsIdentity: boolean;
 }
 
-/** An operation in progress. The object is used again with its `open`. */
-class Pending implements Caller {
+/** An operation in progress. The object is used again. */
+class Pending extends OpenOperation implements Caller {
+  session: Session | undefined = undefined;
   recorded = 0;
 
-  constructor(
-    public client: Client,
-    public session: Session,
-    readonly open: OpenOperation,
-  ) {}
+  constructor(private readonly group: CompiledClients) {
+    super();
+  }
 
   answered(request: Request): void {
-    if (request.outcome === OK)
-      this.client.group.complete(this, SUCCESS, request.result, request.server.id, 'ok');
+    if (request.outcome === OK) this.group.complete(this, SUCCESS, request.result, request.server.id, 'ok');
     else this.ended(request.source!, request.op, request.reply() as Response);
   }
 
   ended(_source: Request, _op: Op, response: Response): void {
     const { degraded, status, value, from } = response;
-    this.client.group.complete(
+    this.group.complete(
       this,
       endingOf(degraded ? 'degraded' : status === 'unknown' ? 'info' : status, response),
       value,
@@ -126,7 +123,7 @@ export class CompiledClients implements Clients {
   private readonly mix: Mix;
   private readonly sessions: Sessions;
   private readonly operations: OperationRecorder;
-  private readonly named = objectList<Named | undefined>();
+  private readonly named = byIndex<Named>();
   /** The operation that is beginning. */
   private readonly spec: { f: string; key: Json; value: Json } = { f: '', key: null, value: null };
   /** Stands for the request on whose behalf a server would call. */
@@ -156,17 +153,16 @@ export class CompiledClients implements Clients {
     this.hasFallbackCall = group.fallback.kind === 'call';
     this.nodes = world.addGroup({ name, count, placement: group.placement, calls: callsOf(group) });
     this.clients = this.nodes.members.map((id, number) => ({
-      group: this,
       number,
       node: world.nodes[id]!,
-      routes: [],
+      routes: byIndex(),
       edge: world.callers.edge(world.nodes[id]!, targets, undefined),
       wake: new Action(() => this.start(this.clients[number]!)),
     }));
     this.operations = world.recorder.operations(name);
+    this.operations.create = () => new Pending(this);
     this.regions = regionMetrics(world, this.nodes, group.placement, bounded);
     this.mix = new Mix(group, stream, world.kinds, () => world.nodes.length);
-    for (const _ of group.operations) this.named.push(undefined);
     this.sessions = new Sessions(count, allocate);
     this.firstSeed = firstSeedOf(stream);
     if (arrivals.kind !== 'closed') {
@@ -200,7 +196,7 @@ export class CompiledClients implements Clients {
     if (loop.now >= limits.until || this.started >= limits.maxOperations) return;
     const kind = mix.nextKind();
     const key = mix.nextKey();
-    const named = this.named[kind.index] ?? this.addNamed(kind);
+    const named = itemAt(this.named, kind.index) ?? this.addNamed(kind);
     spec.f = named.op.name;
     spec.key = key;
     spec.value = mix.valueFor(kind, key);
@@ -208,38 +204,35 @@ export class CompiledClients implements Clients {
     countOperation?.();
     const session = this.sessions.take(client.number);
     const part = named.part ?? operations.partOf(spec.f, world.keyClasses.of(key));
-    const open = operations.beginIn(part, key, client.number);
-    const pending = (open.attached ??= new Pending(client, session, open)) as Pending;
-    pending.client = client;
+    const pending = operations.beginIn(part, key, client.number) as Pending;
     pending.session = session;
     pending.recorded = this.recorder.invoke(session.number, spec, loop.now, loop.now);
     world.work.onArrival?.(client.node, 1);
     this.regions?.began(client.number, session.number);
     world.recorder.onArrival?.('client');
-    if (this.started - this.ended > limits.maxInFlight) this.shed(pending);
-    else this.send(pending, named);
+    if (this.started - this.ended > limits.maxInFlight) this.shed(client, pending);
+    else this.send(client, pending, named);
   }
 
   private addNamed({ f, index }: Kind): Named {
     const { tier } = this;
     const op = tier.op(f);
-    this.named[index] = {
+    return putAt(this.named, index, {
       op,
       part: tier.world.keyClasses.names.length === 0 ? this.operations.partOf(f, undefined) : undefined,
       needsIdentity: this.hasFallbackCall || tier.needsIdentity(this.target, op),
-    };
-    return this.named[index];
+    });
   }
 
-  private shed(pending: Pending): void {
-    this.tier.world.spans?.calls.shed(pending.client.edge, this.spec.f);
+  private shed(client: Client, pending: Pending): void {
+    this.tier.world.spans?.calls.shed(client.edge, this.spec.f);
     this.complete(pending, { outcome: 'fail', error: SHED }, null);
   }
 
   /** A session sends no tokens, because that of a cache is valid for one operation only. */
-  private send(pending: Pending, { op, needsIdentity }: Named): void {
+  private send(client: Client, pending: Pending, { op, needsIdentity }: Named): void {
     const { source, spec } = this;
-    const { session, client } = pending;
+    const session = pending.session!;
     const sequence = ++session.sequence;
     source.key = spec.key;
     source.sequence = sequence;
@@ -248,32 +241,36 @@ export class CompiledClients implements Clients {
       needsIdentity === true
         ? { session: session.number, sequence, operationSeed: this.firstSeed + this.started }
         : undefined;
-    (client.routes[op.index] ?? this.addRoute(client, op)).call(pending, source, spec.value, identity);
+    (itemAt(client.routes, op.index) ?? this.addRoute(client, op)).call(
+      pending,
+      source,
+      spec.value,
+      identity,
+    );
   }
 
   private addRoute({ routes, node, edge }: Client, op: Op): Route {
-    routes[op.index] = new Route(this.tier, node, op, edge);
-    return routes[op.index]!;
+    return putAt(routes, op.index, new Route(this.tier, node, op, edge));
   }
 
   /** `status` is that of the call. An operation that is shed has none. */
   complete(pending: Pending, ending: Ending, value: Json, from?: NodeId, status?: Response['status']): void {
     const { world, loop } = this.tier;
     const { outcome, error, code } = ending;
+    const { client } = pending;
     const node = from === undefined ? undefined : world.nodes[from]!.name;
     this.ended++;
     if (status !== undefined)
       this.nodes.responses?.ended(
-        pending.client.node.id,
-        pending.open.part!.name,
+        this.nodes.members[client]!,
+        pending.part!.name,
         status,
-        loop.now - pending.open.dueAt,
+        loop.now - pending.dueAt,
       );
-    this.operations.end(pending.open, ending);
+    this.operations.end(pending, ending);
     this.recorder.complete(pending.recorded, outcome as Reported, value, loop.now, node, error, code);
-    if (outcome !== 'info' && outcome !== 'degraded')
-      this.sessions.release(pending.client.number, pending.session);
-    if (this.thinkTime !== undefined) loop.after(Math.max(1, this.thinkTime()), pending.client.wake);
+    if (outcome !== 'info' && outcome !== 'degraded') this.sessions.release(client, pending.session!);
+    if (this.thinkTime !== undefined) loop.after(Math.max(1, this.thinkTime()), this.clients[client]!.wake);
   }
 
   balance() {

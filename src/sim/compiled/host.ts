@@ -36,8 +36,8 @@ export class Host {
       kind,
       (_: unknown, message: never, ctx: { self: number }) => handle(serverOf(ctx), message),
     ]);
-    return {
-      ...model,
+    // A spread would give the model of each run a hidden class of its own.
+    const own: Partial<AnyModel> = {
       ...(monitor && { monitor }),
       ...(after && { after: (_state, ctx) => after(serverOf(ctx)) }),
       init(durable, ctx, prepared) {
@@ -52,5 +52,6 @@ export class Host {
         request: (_state, request, ctx) => tier.adopt(request as RequestMessage, ctx.self),
       },
     };
+    return Object.assign({}, model, own);
   }
 }

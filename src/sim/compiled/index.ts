@@ -10,6 +10,7 @@ export type { Response } from '../calls/outgoing.js';
 export type { OperationSteps } from '../steps/compile.js';
 export { BACKLOG_MAX } from '../world/guards.js';
 export type { Reporter } from '../world/measures.js';
+export { byIndex, itemAt, putAt } from './by-index.js';
 export { relayed } from './call.js';
 export type { Chore, Job, Jobs } from './job.js';
 export { Action } from './loop.js';

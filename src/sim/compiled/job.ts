@@ -1,5 +1,6 @@
 /** A request in service at a node. It may hold a thread or a connection, and has work at one other station at a time. */
 
+import { objectList } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Node } from '../world/node.js';
 import type { World } from '../world/world.js';
@@ -97,7 +98,7 @@ export class Job implements Event {
 export class Jobs {
   owner: Owner = {};
   free: Job | undefined = undefined;
-  all: Job[] = [];
+  all = objectList<Job>();
 
   constructor(
     readonly node: Node,
@@ -114,7 +115,7 @@ export class Jobs {
 
   /** The events of the jobs that a crash has ended are still scheduled, so these jobs are not used again. */
   clear(): void {
-    this.all = [];
+    this.all = objectList();
     this.free = undefined;
   }
 

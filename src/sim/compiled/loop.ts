@@ -141,7 +141,9 @@ export class Loop extends Kernel {
     while (this.events < lastEvent) {
       if (!this.stepWithChecks(until)) return 'done';
       if (this.events >= this.fitted.events + EVENTS_PER_FITTING) this.fitWheel();
-      this.horizon = this.stopping ? -Infinity : Math.min(this.others.at, this.control.at, this.epochEnd, until);
+      this.horizon = this.stopping
+        ? -Infinity
+        : Math.min(this.others.at, this.control.at, this.epochEnd, until);
       this.runToHorizon(Math.min(lastEvent - this.events, EVENTS_PER_FITTING));
       if (this.stopping as boolean) return 'stopped';
     }

@@ -11,6 +11,7 @@ import { keywordOf } from '../steps/keywords.js';
 import { allSteps } from '../steps/parts.js';
 import type { Step } from '../steps/step.js';
 import { compileDraw } from '../world/draw.js';
+import { byIndex, itemAt, putAt } from './by-index.js';
 import { failure, type Op } from './request.js';
 import { Route } from './route.js';
 import type { Server } from './server.js';
@@ -89,7 +90,7 @@ export class Instruction {
   callee: Callee | undefined = undefined;
   route: Route | undefined = undefined;
   op: Op | undefined = undefined;
-  routes: Route[] = [];
+  routes = byIndex<Route>();
   /** The first instruction of each body, way or branch. */
   targets: readonly (Instruction | undefined)[] = NONE;
   /** `fork`: creates the targets at its first use, because there may be one for each node of a group. */
@@ -107,15 +108,17 @@ export class Instruction {
 }
 
 /** Where a request begins, and the operation that its calls inherit. */
-export interface Entry {
-  readonly first: Instruction | undefined;
-  readonly op: Op;
+class Entry {
+  constructor(
+    readonly first: Instruction | undefined,
+    readonly op: Op,
+  ) {}
 }
 
 export class Program {
   private readonly lowered = new Map<string, Instruction | undefined>();
   private readonly routed: Instruction[] = [];
-  private readonly entries: (Entry | undefined)[] = [];
+  private readonly entries = byIndex<Entry>();
 
   /** @param param the parameter that has the steps */
   constructor(
@@ -134,19 +137,20 @@ export class Program {
     const { tier, node } = this.server;
     if (at.route === undefined) {
       this.routed.push(at);
-      at.routes = [];
+      at.routes = byIndex();
     }
-    at.route = at.routes[op.index] ??= new Route(
-      tier,
-      node,
-      op,
-      tier.world.callers.edge(node, at.callee!, undefined),
-    );
+    at.route =
+      itemAt(at.routes, op.index) ??
+      putAt(
+        at.routes,
+        op.index,
+        new Route(tier, node, op, tier.world.callers.edge(node, at.callee!, undefined)),
+      );
     return at.route;
   }
 
   entryOf(op: Op): Entry {
-    return (op.index < this.entries.length ? this.entries[op.index] : undefined) ?? this.addEntry(op);
+    return itemAt(this.entries, op.index) ?? this.addEntry(op);
   }
 
   needsIdentity(op: Op): boolean {
@@ -167,10 +171,9 @@ export class Program {
     if (handler !== undefined && !lowered.has(handler.operation))
       lowered.set(handler.operation, this.sequence(handler.steps, namer(handler.operation))(undefined));
     const entry = handler
-      ? { first: lowered.get(handler.operation), op: tier.op(handler.f) }
-      : { first: create('end', '', { isStep: false, failure: failure(`no operation ${op.name}`) }), op };
-    this.entries[op.index] = entry;
-    return entry;
+      ? new Entry(lowered.get(handler.operation), tier.op(handler.f))
+      : new Entry(create('end', '', { isStep: false, failure: failure(`no operation ${op.name}`) }), op);
+    return putAt(this.entries, op.index, entry);
   }
 
   /** Steps are named from the first to the last, and linked from the last to the first. */

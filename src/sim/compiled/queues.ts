@@ -146,7 +146,8 @@ export class Heap<Item> {
 
   /** Gives the places of some items to another one. */
   replace(items: ReadonlySet<Item>, other: Item): void {
-    for (const slot of this.slots.subarray(0, this.size)) if (items.has(this.items[slot]!)) this.items[slot] = other;
+    for (const slot of this.slots.subarray(0, this.size))
+      if (items.has(this.items[slot]!)) this.items[slot] = other;
   }
 
   private grow(capacity: number): void {

@@ -9,6 +9,7 @@ import type { Callee, Policy } from '../../model/policy.js';
 import { BACKLOG_MAX } from '../world/guards.js';
 import type { Reporter } from '../world/measures.js';
 import type { Node } from '../world/node.js';
+import { type ByIndex, byIndex, itemAt, putAt } from './by-index.js';
 import { promote } from './direct.js';
 import { Jobs, type Owner } from './job.js';
 import type { Caller, Op, Outcome, Request } from './request.js';
@@ -39,10 +40,10 @@ export class Server implements Endpoint {
   private readonly firstMember: NodeId;
   private readonly lastMember: NodeId;
   /** The routes of `relay`, by the index of the operation and the id of the callee's first node. */
-  private readonly routes: Route[][] = [];
+  private readonly routes = byIndex<ByIndex<Route>>();
   /** The requests and branches in progress. */
   tasks = 0;
-  private readonly identities: (boolean | undefined)[] = [];
+  private readonly identities = byIndex<boolean>();
 
   constructor(
     readonly tier: Tier,
@@ -118,20 +119,14 @@ export class Server implements Endpoint {
   /** Passes a request on unchanged, like `ctx.relay`. */
   relay(caller: Caller, request: Request, to: Callee, given?: Partial<Policy>): void {
     const { op } = request;
-    (this.routes[op.index]?.[firstOf(to)] ?? this.addRoute(op, to, given)).call(
-      caller,
-      request,
-      request.value,
-      request.identity,
-    );
+    const routes = itemAt(this.routes, op.index) ?? putAt(this.routes, op.index, byIndex());
+    const route = itemAt(routes, firstOf(to)) ?? putAt(routes, firstOf(to), this.createRoute(op, to, given));
+    route.call(caller, request, request.value, request.identity);
   }
 
-  private addRoute(op: Op, to: Callee, given: Partial<Policy> | undefined): Route {
-    const { routes, tier, node } = this;
-    const route = new Route(tier, node, op, tier.world.callers.edge(node, to, given), given);
-    routes[op.index] ??= [];
-    routes[op.index]![firstOf(to)] = route;
-    return route;
+  private createRoute(op: Op, to: Callee, given: Partial<Policy> | undefined): Route {
+    const { tier, node } = this;
+    return new Route(tier, node, op, tier.world.callers.edge(node, to, given), given);
   }
 
   respond(request: Request, outcome: Outcome, value: Json): void {
@@ -206,11 +201,10 @@ export class Server implements Endpoint {
   /** Deriving an identity takes several hashes for each call, so only requests that need one get one. */
   needsIdentity(op: Op): boolean {
     const { identities } = this;
-    const known = op.index < identities.length ? identities[op.index] : undefined;
+    const known = itemAt(identities, op.index);
     if (known !== undefined) return known;
-    identities[op.index] = true; // for a cycle of calls
-    identities[op.index] = this.behaviour.needsIdentity(op);
-    return identities[op.index]!;
+    putAt(identities, op.index, true); // for a cycle of calls
+    return putAt(identities, op.index, this.behaviour.needsIdentity(op));
   }
 
   /** Whether a call to the group of `callee` needs an identity. A fallback may lead anywhere. */

@@ -18,6 +18,7 @@ import type { StationPort } from '../world/resource/port.js';
 import { recordedStation } from '../world/resource/station.js';
 import { lengthOfWork, noteSlowed, workTime } from '../world/slowness.js';
 import type { OpenStation } from '../world/stations.js';
+import { byIndex, itemAt, putAt } from './by-index.js';
 import type { Chore, Job, Jobs } from './job.js';
 import type { Loop } from './loop.js';
 import { Request } from './request.js';
@@ -39,12 +40,12 @@ export class Station implements OpenStation {
   private epoch = -1;
   private cell: GaugeCell | undefined = undefined;
   /** Where the visits of requests are recorded, by the index of their operation. */
-  private readonly visitsByOp = objectList<VisitRecorder | undefined>();
+  private readonly visitsByOp = byIndex<VisitRecorder>();
   private awaited: { readonly before: Instant; left(): void } | undefined = undefined;
   private readonly spans: TracedJobs | undefined;
   readonly series: OpenStation['series'];
   readonly gauge: Gauge;
-  private readonly visits: VisitRecorder[] = [];
+  private readonly visits = objectList<VisitRecorder>();
   /** Whether jobs are measured by their operation. */
   hasClasses = true;
   /** The queue is a list of jobs that wait to work, or of requests that wait to hold a server. */
@@ -163,9 +164,8 @@ export class Station implements OpenStation {
     const cell = this.epoch === this.loop.epoch ? this.integrate() : this.settle();
     if (this.series !== undefined) {
       (cell ?? this.gauge.current()).completed++;
-      const { visitsByOp } = this;
-      const index = job.chore === undefined ? job.request.op.index : visitsByOp.length;
-      ((index < visitsByOp.length ? visitsByOp[index] : undefined) ?? this.visitsFor(job)).ended(job);
+      const known = job.chore === undefined ? itemAt(this.visitsByOp, job.request.op.index) : undefined;
+      (known ?? this.visitsFor(job)).ended(job);
     }
     if (this.awaited !== undefined && job.arrivedAt < this.awaited.before) this.awaited.left();
     if (this.spans !== undefined) this.spans.left(job);
@@ -228,12 +228,8 @@ export class Station implements OpenStation {
   }
 
   private visitsFor(job: Job): VisitRecorder {
-    const { visitsByOp } = this;
     const visits = this.visitsOf(this.classOf(job));
-    if (job.chore !== undefined) return visits;
-    while (visitsByOp.length <= job.request.op.index) visitsByOp.push(undefined);
-    visitsByOp[job.request.op.index] = visits;
-    return visits;
+    return job.chore === undefined ? putAt(this.visitsByOp, job.request.op.index, visits) : visits;
   }
 
   private classOf(of: Job | Request): string | undefined {
@@ -364,7 +360,8 @@ export class Station implements OpenStation {
         of,
       );
     const holding = this.inService === 0 ? [] : this.jobs.all.filter(({ held }) => held === this);
-    for (let each = this.first; each !== undefined; each = each.next as typeof each) visit(each, each.at, now - each.at);
+    for (let each = this.first; each !== undefined; each = each.next as typeof each)
+      visit(each, each.at, now - each.at);
     for (const job of this.working()) visit(job, job.arrivedAt, job.waited);
     for (const job of holding.sort((a, b) => a.askedAt - b.askedAt))
       visit(job, job.askedAt, job.waitedToHold);

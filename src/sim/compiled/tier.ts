@@ -188,7 +188,12 @@ export class Tier implements Carrier, Sender {
   /** Sends a request or its reply. */
   transmit(from: NodeId, to: NodeId, request: Request): void {
     const { network } = this;
-    if (this.isSimple === true && from !== to && network.rules.length === 0 && request.extras?.isTraced !== true) {
+    if (
+      this.isSimple === true &&
+      from !== to &&
+      network.rules.length === 0 &&
+      request.extras?.isTraced !== true
+    ) {
       network.sent++;
       this.loop.afterLatency(this.latency, request);
     } else this.transmitWithChecks(from, to, request);

@@ -38,8 +38,12 @@ export class Wheel {
       this.occupied[bucket >> 5]! |= 1 << bucket;
     } else {
       let before = next;
-      for (let steps = 0; (next = before.next) !== undefined && next.at <= at; before = next)
-        if (++steps === STEPS_MAX) return false;
+      next = before.next;
+      for (let steps = 1; next !== undefined && next.at <= at; steps++) {
+        if (steps === STEPS_MAX) return false;
+        before = next;
+        next = next.next;
+      }
       before.next = event;
     }
     event.next = next;
@@ -91,6 +95,7 @@ export class Wheel {
   }
 
   forEach(visit: (event: Event) => void): void {
-    for (const first of this.buckets) for (let each = first; each !== undefined; each = each.next) visit(each);
+    for (const first of this.buckets)
+      for (let each = first; each !== undefined; each = each.next) visit(each);
   }
 }

@@ -7,7 +7,7 @@
  */
 
 import type { FaultRecord, Leftovers } from '../../analysis/run-record.js';
-import { mapped, sumOf } from '../../kernel/collect.js';
+import { mapped, objectList, sumOf } from '../../kernel/collect.js';
 import { createDigest } from '../../kernel/digest.js';
 import type { Kernel } from '../../kernel/kernel.js';
 import { onFirstUse, type Stream } from '../../kernel/random.js';
@@ -61,7 +61,7 @@ export function scheduleFaults(world: World, faults: readonly Fault[]): FaultPla
   const admin = createAdministrator(world);
   /** The occurrences of each entry of the file. Events name both, so they do not depend on the number of repetitions. */
   const entries: { readonly occurrences: Planned[]; post?: Kernel['post'] }[] = [];
-  const begun: Planned[] = [];
+  const begun = objectList<Planned>();
   const plannedAt = (i: number, k: number) => entries[i]!.occurrences[k]!;
   const end = kernel.handler((i, k) => {
     const planned = plannedAt(i, k);

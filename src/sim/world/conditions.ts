@@ -3,7 +3,7 @@
  */
 
 import type { ConditionRecord, DISK_EVENTS } from '../../analysis/run-record.js';
-import { mapped } from '../../kernel/collect.js';
+import { mapped, objectList } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 
 interface Condition {
@@ -17,7 +17,7 @@ export type DiskEvent = (typeof DISK_EVENTS)[number];
 
 export class Conditions {
   /** The kind of each active fault. */
-  private readonly active: string[] = [];
+  private readonly active = objectList<string>();
   private last: Condition | undefined = undefined;
   private readonly groups = new Map<string, Condition[]>();
 

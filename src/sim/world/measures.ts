@@ -59,7 +59,10 @@ export class Reporter {
       registry.report(measure.series.identity.group, measure.series.identity.name, value);
       return;
     }
-    registry.checksum = (registry.checksum + (value === 1 ? HASH_OF_1 : Object.is(value, 0) ? HASH_OF_0 : hashOfNumber(value))) | 0;
+    registry.checksum =
+      (registry.checksum +
+        (value === 1 ? HASH_OF_1 : Object.is(value, 0) ? HASH_OF_0 : hashOfNumber(value))) |
+      0;
     measure.series.addNow(value);
   }
 }

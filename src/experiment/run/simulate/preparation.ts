@@ -16,7 +16,11 @@ type Simulate = (
 
 /** A search loads a variant again for each of its phases, so the preparations of the last few variants are kept. */
 const RECENT_MAX = 4;
-const recent: { readonly content: unknown; readonly preparation: Preparation }[] = [];
+const recent: {
+  readonly content: unknown;
+  readonly simulate: Simulate;
+  readonly preparation: Preparation;
+}[] = [];
 
 /** Returns `undefined` if every node begins in its model's default initial state. */
 export const preparationOf = cached(
@@ -35,9 +39,9 @@ export const preparationOf = cached(
       timing: undefined,
     };
     const content = [{ ...scenario, stopsIfHopeless: false, maxEvents: 0 }, models];
-    const known = recent.find((each) => isSameData(each.content, content));
+    const known = recent.find((each) => each.simulate === simulate && isSameData(each.content, content));
     const preparation = known?.preparation ?? prepare(scenario, models, simulate, whole.duration);
-    if (!known && preparation && recent.push({ content, preparation }) > RECENT_MAX) recent.shift();
+    if (!known && preparation && recent.push({ content, simulate, preparation }) > RECENT_MAX) recent.shift();
     return preparation;
   },
 );
