@@ -31,6 +31,7 @@ const SLIPS = {
     'meterDecision(state, request.shared, decision, ctx);',
     '',
   ],
+  'a gateway counts only the requests that wait': ['gateway', 'if (this.hasQueue)', 'if (false)'],
   'a database with faults loses its rows': ['recoverable', '[{ key, value }]', '[{ key, value: null }]'],
   'distance takes no time': ['tier', 'world.topology === undefined', 'true'],
 } as const;

@@ -1,5 +1,6 @@
 /** The gateway in the compiled tier. The limiter and its meter are those of the model. */
 
+import type { Ticket } from '../../../src/model/index.js';
 import {
   type Behaviour,
   type Caller,
@@ -11,6 +12,7 @@ import {
   relayed,
   type Server,
 } from '../../../src/sim/compiled/index.js';
+import { holds } from '../gateway/params.js';
 import { type Ctx, decide, gateway, meterDecision, refusalOf, type State } from '../gateway.js';
 
 const RULE = [
@@ -38,9 +40,11 @@ export const gatewayLowering: Lowering = {
 
 class Gateway implements Behaviour, Caller {
   private readonly ctx: Ctx;
+  private readonly hasQueue: boolean;
 
   constructor(private readonly server: Server) {
     this.ctx = server.node.ctx;
+    this.hasQueue = holds(this.ctx.params);
   }
 
   receive(request: Request): void {
@@ -53,24 +57,30 @@ class Gateway implements Behaviour, Caller {
     const decision = decide(state, request.shared, ctx);
     meterDecision(state, request.shared, decision, ctx);
     if (decision.delay > 0) this.hold(request, decision.delay);
-    else if (decision.allowed) this.forward(request);
-    else this.server.respond(request, refusalOf(decision, ctx), null);
+    else if (!decision.allowed) this.server.respond(request, refusalOf(decision, ctx), null);
+    else {
+      if (this.hasQueue) this.queue.release(this.enterQueue(request), 'finished');
+      this.forward(request);
+    }
+  }
+
+  private get queue() {
+    return this.server.tier.world.stations.of(this.server.node, 'queue');
+  }
+
+  private enterQueue(request: Request): Ticket {
+    const { node, tier } = this.server;
+    const { jobClass } = request.op;
+    tier.world.spans?.requests.serves(node, request.shared);
+    return this.queue.serve(Infinity, undefined, jobClass === undefined ? undefined : { class: jobClass })!;
   }
 
   private hold(request: Request, delay: number): void {
-    const { node, tier } = this.server;
-    const { jobClass } = request.op;
-    const queue = tier.world.stations.of(node, 'queue');
-    tier.world.spans?.requests.serves(node, request.shared);
-    const ticket = queue.serve(
-      Infinity,
-      undefined,
-      jobClass === undefined ? undefined : { class: jobClass },
-    )!;
+    const ticket = this.enterQueue(request);
     this.server.addTasks(1);
     this.server.later(delay, () => {
       this.server.addTasks(-1);
-      queue.release(ticket, 'finished');
+      this.queue.release(ticket, 'finished');
       this.forward(request);
     });
   }
