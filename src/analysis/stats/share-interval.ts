@@ -30,6 +30,8 @@ export interface ShareSample extends Counts {
   readonly effect: number;
   /** Number of runs, or parts of runs, from which the design effect was estimated. */
   readonly batches: number;
+  /** The events of the largest run. No burst is larger, because runs are independent. */
+  readonly largestRun?: number;
 }
 
 interface Effective extends Counts {
@@ -69,17 +71,19 @@ export function shareSample(runs: readonly RunCounts[]): ShareSample {
   const short = dispersionOf(runs, BATCHES);
   const long = dispersionOf(runs, LONG_BATCHES);
   const { effect, batches } = long.effect > LONG_RATIO * Math.max(1, short.effect) ? long : short;
-  if (effect <= 1) return { part, count, effect, batches };
+  const largestRun = runs.reduce((most, run) => Math.max(most, run.count), 0);
+  if (effect <= 1) return { part, count, effect, batches, largestRun };
   const bursts = Math.max(1, Math.min(part, count - part) / effect);
-  return { part, count, effect: effect + ((effect - 1) * BURSTS_UNSEEN) / bursts, batches };
+  return { part, count, effect: effect + ((effect - 1) * BURSTS_UNSEEN) / bursts, batches, largestRun };
 }
 
 /** The effective sample size. It shrinks with fewer batches and with a higher one-sided confidence `level`. */
-function effectiveOf({ part, count, effect, batches }: ShareSample, level: number): Effective {
+function effectiveOf(sample: ShareSample, level: number): Effective {
+  const { part, count, effect, batches, largestRun = Infinity } = sample;
   if (effect === 0) return { part, count, effective: count };
   const penalty = studentQuantile(level, batches - 1) / normalQuantile(level);
-  // Cap the design effect at the worst case, in which all failures (or all successes, if rarer) form a single burst.
-  const worst = Math.min(part, count - part) * (1 + BURSTS_UNSEEN);
+  // Cap the design effect at the worst case, in which all failures (or all successes, if rarer) form a single burst, or each run is one.
+  const worst = Math.min(largestRun, Math.min(part, count - part) * (1 + BURSTS_UNSEEN));
   return { part, count, effective: count / Math.max(1, Math.min(worst, effect * penalty * penalty)) };
 }
 
