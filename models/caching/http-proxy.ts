@@ -54,7 +54,7 @@ export const httpProxy: Model<HttpProxy> = {
   measures: {
     hit: overTime(share('reads served from the cache without waiting')),
     fetch: overTime(share('reads that caused a fetch')),
-    wait: overTime(duration('waiting time after a miss')),
+    wait: overTime(duration('time that a read waits for a fetch')),
     stale: overTime(share('reads that received an expired response')),
     age: duration('age of the content since it left the origin'),
   },

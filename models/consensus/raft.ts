@@ -82,7 +82,8 @@ const store: Model<Raft> = {
   demand: {
     request({ reads: mode, heartbeat, like }, load) {
       const reads = READS[mode];
-      const work = replicationWork(load, { heartbeat, reads, sharesBatches: false });
+      const commitsWithoutLeader = like === 'none' && load.nodes > 2;
+      const work = replicationWork(load, { heartbeat, reads, sharesBatches: false, commitsWithoutLeader });
       return like === 'none'
         ? leaderDemand(load, { acks: majorityOf(load.nodes) - 1, reads, work })
         : etcdDemand(load, reads, work);

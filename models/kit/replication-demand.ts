@@ -9,6 +9,8 @@ interface Protocol {
   readonly reads: 'any' | 'leader' | 'quorum' | 'log';
   /** Whether followers receive the leader's batches, instead of forming their own. */
   readonly sharesBatches: boolean;
+  /** Whether the followers alone can commit a write, so that it waits for their batch and not for the leader's. */
+  readonly commitsWithoutLeader?: boolean;
 }
 
 /** Batches grow until they fit, so they alone must not make the cores count as overloaded. */
@@ -18,7 +20,8 @@ const costsOf = (load: Load) =>
   load.params as unknown as MeansOf<typeof capacityParams & typeof replicationCostParams>;
 
 /** One request's share of its batch or round, at the leader and at each follower. */
-export function replicationWork(load: Load, { heartbeat, reads, sharesBatches }: Protocol): Demand {
+export function replicationWork(load: Load, protocol: Protocol): Demand {
+  const { heartbeat, reads, sharesBatches, commitsWithoutLeader } = protocol;
   const { cores, service, servicePerSync, servicePerReplica, replicaService } = costsOf(load);
   const readsPerNs = load.rate('read') / SECOND;
   const writesPerNs = load.rate() / SECOND - readsPerNs;
@@ -40,9 +43,11 @@ export function replicationWork(load: Load, { heartbeat, reads, sharesBatches }:
     return [roundWork(load, 1 / batchSize(readsPerNs, Math.max(cycleMin, round, load.roundTrip()))), growth];
   const size = batchSize(logged, Math.max(cycleMin, load.syncTime + batch));
   const received = sharesBatches ? size : batchSize(logged, load.syncTime + servicePerSync);
+  const atLeader = demand.use('cores', cores, batch / size);
   return [
-    demand.use('cores', cores, batch / size),
-    demand.wait(batch - batch / size),
+    commitsWithoutLeader
+      ? [demand.later(atLeader), demand.wait(servicePerSync)]
+      : [atLeader, demand.wait(batch - batch / size)],
     atFollowers(load, servicePerSync / received),
     applied,
     growth,

@@ -35,3 +35,19 @@ test('the wait for a row lock is that of M/D/1', () => {
   const front = 'front: { model: database, params: { service: 20ms }, disk: { sync: 0ms } }';
   expect(valuesOf(front, 'write', 'mean(front.waited) < 1s')[0]! / 1e6).toBeCloseTo(2.5, 0);
 });
+
+test('the wait for a fetch is the share of the misses times the time of a fetch', () => {
+  const front = 'front: { model: caching/cache, params: { upstream: api, hitRatio: 80% } }';
+  expect(valuesOf(`${front}, ${API}`, 'read', 'mean(front.wait) < 1s')[0]! / 1e6).toBeCloseTo(20, -0.5);
+});
+
+test('the wait at a proxy counts its hits', () => {
+  // Of eleven reads, one waits for the whole fetch of 100 ms, and about one more joins it.
+  const front = 'front: { model: caching/http-proxy, params: { upstream: api, ttl: 1s } }';
+  expect(valuesOf(`${front}, ${API}`, 'read', 'p50(front.wait) < 1s')[0]).toBe(0);
+});
+
+test('a sharded store in which no participant is in doubt for long blocks for no time', () => {
+  const front = 'front: { model: transactions/store, count: 2 }';
+  expect(valuesOf(front, 'write', 'mean(front.blocked) < 1s')[0]).toBe(0);
+});

@@ -121,7 +121,7 @@ export const patternParams = withChanges(definitions, {
 export const measures = {
   hit: overTime(share('reads served from the cache')),
   fetch: overTime(share('reads that caused a fetch')),
-  wait: overTime(duration('waiting time after a miss')),
+  wait: overTime(duration('time that a read waits for a fetch')),
   lost: count('acknowledged writes lost unflushed in a crash'),
 };
 

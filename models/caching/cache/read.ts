@@ -162,4 +162,5 @@ function tryLock({ locks }: State, name: Json, ctx: Ctx): boolean {
 export function measureRead(ctx: Ctx, hits: boolean, fetches: boolean): void {
   ctx.measure('hit', hits);
   ctx.measure('fetch', fetches);
+  if (hits) ctx.measure('wait', 0);
 }

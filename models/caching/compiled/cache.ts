@@ -135,7 +135,10 @@ class Cache implements Behaviour, Caller {
       const value = this.hasPlainRatio ? drawHit(request.key, ctx) : this.lookUp(request, name);
       this.measures.hit.report(value === undefined ? 0 : 1);
       this.measures.fetch.report(value === undefined ? 1 : 0);
-      if (value !== undefined) ctx.sometimes('a read hits');
+      if (value !== undefined) {
+        this.measures.wait.report(0);
+        ctx.sometimes('a read hits');
+      }
       this.respond(request, value === null ? KNOWN_NULL : OK, value ?? null);
       return;
     }

@@ -18,7 +18,7 @@ export function respondTo(read: Read, response: Response, isStale: boolean, ctx:
   if (!waited) ctx.measure('hit', true);
   if (!read.hasQueued) passQueue('queue', ctx);
   ctx.measure('fetch', fetched);
-  if (waited) ctx.measure('wait', ctx.monotonicClock() - arrivedAt);
+  ctx.measure('wait', waited ? ctx.monotonicClock() - arrivedAt : 0);
   ctx.measure('stale', isStale);
   if (response.ok) ctx.measure('age', Math.max(0, ctx.wallClock() - response.http.date));
   ctx.respond(request, relayedOf(response));

@@ -23,6 +23,7 @@ export const assumes = ({ reads, driftBound, initialMembers }: Settings): Assump
 export const admin: readonly AdminRequest[] = [
   { f: 'transfer', of: 'leader' },
   { f: 'change-membership', of: 'leader', nodesMin: 1 },
+  { f: 'add-learner', of: 'leader', nodesMin: 1 },
 ];
 
 /** The conditions that are possible with these parameters. */

@@ -65,6 +65,7 @@ export function beginWait(leader: Leader, branch: Branch, key: Json, wants: Wait
     since,
     probes: new Set(),
     blockedSince: countBlocked(lock) ? since : undefined,
+    wasBlocked: false,
   };
   ctx.waiting(branch.statement!.requestId, 'a lock');
   leader.lockUse.meter.offered();
@@ -92,14 +93,23 @@ export function blockWaiters(branch: Branch, ctx: Ctx): void {
 }
 
 function unblock(wait: Wait, ctx: Ctx): void {
-  if (wait.blockedSince !== undefined) ctx.measure('blocked', ctx.monotonicClock() - wait.blockedSince);
+  if (wait.blockedSince === undefined) return;
+  ctx.measure('blocked', ctx.monotonicClock() - wait.blockedSince);
   wait.blockedSince = undefined;
+  wait.wasBlocked = true;
 }
 
-function endWait({ lockUse }: Leader, branch: Branch, ctx: Ctx): void {
+/** Records a request for a lock that no participant in doubt has delayed. A single shard has no such participants. */
+export function measureUnblocked({ shards }: Leader, ctx: Ctx): void {
+  if (shards.length > 1) ctx.measure('blocked', 0);
+}
+
+function endWait(leader: Leader, branch: Branch, ctx: Ctx): void {
+  const { lockUse } = leader;
   lockUse.meter.queued(--lockUse.waiting);
   ctx.measure('waited', ctx.monotonicClock() - branch.wait!.since);
   unblock(branch.wait!, ctx);
+  if (!branch.wait!.wasBlocked) measureUnblocked(leader, ctx);
   ctx.waiting(branch.statement!.requestId);
   branch.wait = undefined;
 }

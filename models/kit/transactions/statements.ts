@@ -9,7 +9,7 @@ import { readsFromDisk } from '../engine/store.js';
 import { continued, open, refuse } from './branch.js';
 import { latestVersion, versionAt } from './data.js';
 import { onWaiting } from './deadlocks.js';
-import { beginWait, countBlocked, isInDoubt, tryLock, writerOf, written } from './locks.js';
+import { beginWait, countBlocked, isInDoubt, measureUnblocked, tryLock, writerOf, written } from './locks.js';
 import { coordinatorOf, send, witness } from './shards.js';
 import { DEPENDENCIES, findConflicts, isDoomed, TOO_OLD } from './ssi.js';
 import type { Branch, Ctx, Leader, Sent, Wait } from './types.js';
@@ -56,7 +56,10 @@ export function execute(leader: Leader, branch: Branch, ctx: Ctx): void {
     return;
   }
   // After a wait, the branch already holds the lock.
-  if (branch.locks.length > held) ctx.measure('waited', 0);
+  if (branch.locks.length > held) {
+    ctx.measure('waited', 0);
+    measureUnblocked(leader, ctx);
+  }
   const current = op[0] === 'w' ? null : read(leader, branch, key, lock === 'exclusive' || checksKey);
   if (current === undefined || (leader.level.reads === 'snapshot' && branch.snapshot < leader.snapshotMin)) {
     refuse(leader, id, TOO_OLD, ctx);

@@ -160,6 +160,7 @@ export interface Wait {
   readonly probes: Set<number>;
   /** The time since which a holder of the lock has been in doubt, or `undefined` if no holder is in doubt. */
   blockedSince: Duration | undefined;
+  wasBlocked: boolean;
 }
 
 /** The state that a shard's leader keeps only in memory. */

@@ -198,3 +198,15 @@ test.each([
     expect(resultOf(parsed(text), 3).verdict).toBe(verdict);
   },
 );
+
+test.each(['none', 'etcd'])(
+  'the estimate of a write to Raft with like: %s is within a tenth of a run',
+  (like) => {
+    const params = { ...costs(100, 1000, 1000, 0), cores: 2, like };
+    const store = { model: 'consensus/raft', params, disk: { sync: '2ms' } };
+    const more = { duration: '20s', warmUp: '4s', expect: ['mean(app) < 1s'] };
+    const text = textOf(store, 5, { arrivals: 'constant(10/s)', from: '3s' }, more);
+    const ratio = (1e9 * estimated(text).clients[0]!.latency_s) / evaluated(text).evaluations[0]!.value!;
+    expect(Math.abs(ratio - 1)).toBeLessThan(0.1);
+  },
+);
