@@ -26,6 +26,8 @@ import { differencesOf, neighboursOf } from './chain/passing-run.js';
 /** The maximum number of steps that are kept. Older steps are dropped. */
 const JOURNAL_MAX = 100_000;
 
+const OF_ONE_MESSAGE: readonly string[] = ['hold-next', 'drop-next'];
+
 /** What is needed to repeat a run with a change. */
 export interface Repeatable extends Pick<SimulateOptions, 'shuffleTies'> {
   readonly scenario: Scenario;
@@ -53,11 +55,7 @@ export function journalFor(subject: Subject): ChainJournal {
       own ??= lines.length > 0 ? loggedEntries(subject, lines, nodes) : modelEntries(subject, steps, nodes);
       if (own.length === 0) return [];
       // A model's step shows the fate of each message, whereas a program's log does not.
-      const shownElsewhere = [
-        'crash',
-        'restart',
-        ...(lines.length > 0 ? ['reset'] : ['hold-next', 'drop-next']),
-      ];
+      const shownElsewhere = ['crash', 'restart', ...(lines.length > 0 ? ['reset'] : OF_ONE_MESSAGE)];
       const faults = faultEntries(record, { ...subject, to: journal.to }, shownElsewhere);
       const start =
         lines.length === 0 && subject.from > 0
@@ -159,9 +157,11 @@ function faultEntries(
         return processes.length > 0 ? processes : node;
       });
       const effect = violation ? fault.text : byProcesses(fault.text, record);
-      const entry = (at: Instant, event: string) =>
-        noteAt(at, fault.incidental ? 'unrelated' : 'disputed', event, effect, nodes);
-      const hasEnded = fault.to > fault.from && fault.to < to;
+      // The arrival of a late message states its delay, and a case may have dozens of such faults.
+      const isMinor = OF_ONE_MESSAGE.includes(fault.kind);
+      const scope = fault.incidental ? 'unrelated' : isMinor ? 'related' : 'disputed';
+      const entry = (at: Instant, event: string) => noteAt(at, scope, event, effect, nodes);
+      const hasEnded = !isMinor && fault.to > fault.from && fault.to < to;
       return [entry(fault.from, 'fault begins'), ...(hasEnded ? [entry(fault.to, 'fault ends')] : [])];
     });
 }

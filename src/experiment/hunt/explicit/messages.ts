@@ -22,7 +22,7 @@ function changed(steered: Steered, which: readonly Sent[], fate: Partial<Sent>):
   };
 }
 
-const passing = (steered: Steered, which: readonly Sent[]): Steered =>
+export const passing = (steered: Steered, which: readonly Sent[]): Steered =>
   changed(steered, which, { until: undefined, copyUntil: undefined });
 
 /** Removes losses and delays: first for all messages with the same name or link, then in chronological chunks. */

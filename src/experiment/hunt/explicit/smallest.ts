@@ -14,9 +14,10 @@ import { withClients, withoutGroups } from '../candidates/parts.js';
 import { numbersNamed, renumbered } from '../candidates/refer.js';
 import { shorterRuns } from '../candidates/times.js';
 import { SCHEDULED_PASSES } from '../candidates.js';
+import { causalPast } from './causal-past.js';
 import { groupOf, numberOf } from './faults.js';
 import { channelOf, type Matching } from './match.js';
-import { fewerFates, longerPartitions, lostInsteadOfLate, mergedFates } from './messages.js';
+import { fewerFates, longerPartitions, lostInsteadOfLate, mergedFates, passing } from './messages.js';
 import { WRITE } from './programs.js';
 import { retimed } from './retime.js';
 import { faultsIn, operationsIn, removeChunks, type Search } from './search.js';
@@ -191,12 +192,22 @@ function fewerOperations(search: Search): void {
 
 /**
  * Cuts a costly case by what its failure shows, before any blind search. It keeps the first of these that still fails: the
- * named operations, the writes to their keys as well, all operations on these keys, and all that precede the failure.
+ * named operations, the writes to their keys as well, all operations on these keys, and all in the causal past of the failure.
  */
 function cutToFailure(search: Search, { failedAt, failure: { named = [], explanation } }: Failing): void {
   const all = operationsOf(search.best);
   const { reads } = new OperationKinds(search.best.scenario.operations);
-  const past = all.filter(({ at }) => at <= failedAt);
+  const { messages } = search.best;
+  const witnesses = messages.flatMap(({ operation, from }) =>
+    named.includes(operation?.at ?? -1) ? from : [],
+  );
+  const causes = causalPast(messages, witnesses, failedAt);
+  const causal = passing(
+    search.best,
+    messages.filter((sent) => !causes.has(sent)),
+  );
+  const involved = new Set([...causes].map(({ operation }) => operation));
+  const past = all.filter((each) => involved.has(each) || named.includes(each.at));
   // A violated rule or query names no operation, but it usually quotes a key or a value.
   const words = wordsIn(explanation);
   const own = past.filter(({ at, key, value }) =>
@@ -206,7 +217,7 @@ function cutToFailure(search: Search, { failedAt, failure: { named = [], explana
   const cuts = [own, onKeys.filter((each) => own.includes(each) || !reads.includes(each.f)), onKeys, past];
   for (const [i, kept] of cuts.entries()) {
     if (kept.length === (cuts[i - 1]?.length ?? 0) || kept.length === all.length) continue;
-    const rest = without(search.best, new Set(all.filter((each) => !kept.includes(each))));
+    const rest = without(causal, new Set(all.filter((each) => !kept.includes(each))));
     if (rest !== undefined && search.smaller(rest)) break;
   }
   const [shorter] = shorterRuns(search.best.scenario, failedAt);

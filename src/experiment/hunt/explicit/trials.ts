@@ -12,9 +12,10 @@ import type { Models } from '../../run/simulate.js';
 import type { Failure } from '../case.js';
 import { type CaseOptions, type CaseOutcome, runCase } from '../case.js';
 import { isReadable } from '../controls.js';
+import { keyOf } from '../shrink.js';
 import { channelOf, type Matching, matcher } from './match.js';
 import { throughPrograms, WRITE, writeOf } from './programs.js';
-import { LOST, type Sent, type Steered } from './steered.js';
+import { isAltered, LOST, type Sent, type Steered } from './steered.js';
 import { type Armed, pin, pinsOf } from './timers.js';
 
 export interface TrialOptions extends CaseOptions {
@@ -64,6 +65,8 @@ export function createTrials(
   let tried = before;
   let events = 0;
   let isCutShort = false;
+  /** Later rounds propose many candidates again. Only a run of programs costs much more than its key. */
+  const passed = new Set<string>();
   const failureIn = (outcome: CaseOutcome) => {
     tried += 1;
     events += (outcome.events + EVENTS_PER_RUN) * (hasPrograms(scenario) ? COST_OF_PROGRAMS : 1);
@@ -84,6 +87,8 @@ export function createTrials(
     },
     run(steered, matching, armed) {
       if (contradictionsIn(steered.scenario) > 0) return undefined;
+      const key = hasPrograms(scenario) && armed === undefined ? keyOfTrial(steered, matching) : undefined;
+      if (key !== undefined && passed.has(key)) return undefined;
       const { pins } = steered;
       const messages: Sent[] = [];
       const timers: Armed[] = armed ?? [];
@@ -95,6 +100,7 @@ export function createTrials(
         },
       });
       const failure = failureIn(outcome);
+      if (key !== undefined && failure === undefined) passed.add(key);
       return (
         failure && {
           ...steered,
@@ -113,6 +119,15 @@ export function createTrials(
     },
     isValid: (candidate) => (!mustBeReadable || isReadable(candidate, models)) && isSame(candidate),
   };
+}
+
+/** The other messages of a channel count too, because they decide which one is lost or delayed. */
+function keyOfTrial({ scenario, messages, pins }: Steered, matching: Matching): string {
+  const altered = new Set(messages.filter(isAltered).map(({ channel }) => channel));
+  const fates = messages.flatMap(({ channel, at, until, copyUntil }) =>
+    altered.has(channel) ? [[channel, at, until, copyUntil]] : [],
+  );
+  return keyOf([scenario, matching, fates, pins && [[...pins.fired], [...pins.ranges]]]);
 }
 
 /**
