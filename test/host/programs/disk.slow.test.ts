@@ -27,13 +27,21 @@ test.each([
   ["await writeFile(a, 'x'); await sync(a); await rename(a, b)", 'a=x'],
   ["await writeFile(a, 'x'); await rename(a, b); await sync('/data')", 'b='],
   ["await writeFile(a, 'x'); await link(a, b); await rm(a); await sync(b)", 'b=x'],
-  ["await mkdir(a); await writeFile(a + '/c', 'x'); await rename(a, b); await sync(b + '/c')", 'b,b/c=x'],
+  ["await mkdir(a); await writeFile(a + '/c', 'x'); await rename(a, b); await sync(b + '/c')", 'a,a/c=x'],
+  [
+    "await mkdir(a); await writeFile(a + '/c', 'x'); await rename(a, b); await sync(b + '/c'); await sync(b)",
+    'b,b/c=x',
+  ],
+  [
+    "await writeFile(a, 'x'); await sync(a); await writeFile(b, 'y'); await rename(b, b + '2'); await writeFile(a, ''); await sync(a)",
+    'a=',
+  ],
   [
     "await mkdir(a + '/c/d', { recursive: true }); await rm(a + '/c', { recursive: true }); await sync(a)",
     'a',
   ],
   [
-    "const f = await open(a, 'w'); fs.unlinkSync(a); await writeFile(a, ''); await f.write('x'); await f.sync()",
+    "const f = await open(a, 'w'); fs.unlinkSync(a); await writeFile(a, ''); await f.write('x'); await f.sync(); await sync(a)",
     'a=',
   ],
   ["fs.writeFileSync(a, 'x', { flush: true })", 'a=x'],
