@@ -29,9 +29,11 @@ export class Exponentials {
   }
 
   private refill(): void {
+    // The sizes of the batches are 1, 2, 3 and so on. They decide what other readers of the same stream get.
+    if (this.uniform !== undefined && !this.uniform.isBranching && this.batch.length < BATCH_MAX)
+      this.batch.push(Number.NaN);
     this.uniform ??= this.stream();
     const { batch, mean, uniform } = this;
-    if (batch.length < BATCH_MAX && !uniform.isBranching) batch.push(Number.NaN);
     this.left = batch.length;
     for (let i = batch.length - 1; i >= 0; i--) batch[i] = uniform();
     for (let i = 0; i < batch.length; i++) batch[i] = wholeNs(0 - mean * log(1 - batch[i]!));
