@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../../../scenarios/foretell.schema.json
 #
-# The last chunk of a copy is lost, while its receiver still stores the slot as it was in an earlier view. A write then
-# reaches the new owner. Until version 0.2.0, the receiver appended that write to its old log.
-# Few seeds lead to this. If the bug zoo misses the mutant, search for another seed with the mutant in place.
+# The last chunk of a copy to db/2 is lost, while db/2 still stores the slot as it was when it was the owner. A write then
+# reaches the new owner. Until version 0.2.0, db/2 appended that write to its old log.
+# This needs a particular hash ring, which the test selects.
 name: An append before the copy of a slot has arrived
 question: Does a new holder wait for its copy before it appends?
 duration: 2s
-seed: "1955"
+seed: "2174"
 runs: 1
 maxEvents: 60000
 nodes:

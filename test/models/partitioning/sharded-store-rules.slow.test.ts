@@ -100,7 +100,10 @@ describe('each rule', () => {
 
 // The bug zoo has the negative control.
 test('a new holder gets no append before it has confirmed its copy', () => {
-  const scenario = scenarioOf('../models/partitioning/append-before-copy.yaml');
-  const { record } = simulate(scenario, models, { seed: scenario.seed });
+  const { record } = simulate(scenarioOf('../models/partitioning/append-before-copy.yaml'), models, {
+    seed: '2174',
+    // With this ring, db/2 gets back a slot that it once owned.
+    addressSeed: '41',
+  });
   expect(record.violations).toEqual([]);
 });
