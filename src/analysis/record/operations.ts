@@ -87,10 +87,12 @@ export interface OperationOptions {
   readonly outages?: 'by name' | 'by name and class' | undefined;
 }
 
+const newOperation = (): OpenOperation => new OpenOperation();
+
 export class OperationRecorder {
   readonly listeners = objectList<OperationListener>();
   /** Clients may replace it, to keep their own fields in the same object. */
-  create = (): OpenOperation => new OpenOperation();
+  create = newOperation;
   private awaited = { until: -Infinity, ended() {} };
   private readonly parts = objectList<Part>();
   private readonly all = objectList<OpenOperation>();

@@ -83,6 +83,8 @@ class Pending extends OpenOperation implements Caller {
   }
 }
 
+const newPending = (group: CompiledClients) => new Pending(group);
+
 const ARRIVALS_MAX = 64;
 
 /** Computes arrivals in batches, which keeps their code out of the processor's cache in between. */
@@ -160,7 +162,7 @@ export class CompiledClients implements Clients {
       wake: new Action(() => this.start(this.clients[number]!)),
     }));
     this.operations = world.recorder.operations(name);
-    this.operations.create = () => new Pending(this);
+    this.operations.create = newPending.bind(undefined, this);
     this.regions = regionMetrics(world, this.nodes, group.placement, bounded);
     this.mix = new Mix(group, stream, world.kinds, () => world.nodes.length);
     this.sessions = new Sessions(count, allocate);
