@@ -81,13 +81,13 @@ describe('assumptions', () => {
 });
 
 test('an administrator sends only requests that Raft supports', () => {
-  expect(admin.map(({ of }) => of)).toEqual(['leader', 'leader']);
+  expect(admin.map(({ of }) => of)).toEqual(['leader', 'leader', 'leader']);
   const requests = admin.map(({ f, nodesMin }, i) =>
     adminRequest((2 + 2 * i) * S, f, nodesMin === undefined ? undefined : node(nodesMin)),
   );
   const alone = scenario({ duration: 10 * S, nodes: [raftGroup(3)], clients: [app()], faults: requests });
   const { record } = simulate(alone, models(), { seed: '1' });
-  expect(record.faults.map(({ affected }) => affected)).toEqual([1, 1]);
+  expect(record.faults.map(({ affected }) => affected)).toEqual([1, 1, 1]);
   expect(record.violations).toEqual([]);
   const last = record.clients[0]!.operations.filter(({ outcome }) => outcome === 'ok').at(-1)!;
   expect(last.completedAt).toBeGreaterThan(9 * S); // the one remaining member keeps serving
