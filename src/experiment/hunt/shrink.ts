@@ -93,7 +93,7 @@ export function shrink(
 }
 
 /**
- * Replaces an unfinished result that has more faults and operations in all than the original. The second stage writes each delay
+ * Replaces an unfinished result that has more faults or more operations than the original. The second stage writes each delay
  * as a fault of its own before it removes any, and clients that wait for responses send more once a fault is gone.
  *
  * @param random the result of the first stage
@@ -105,8 +105,8 @@ export function noLargerThan(
   operationsOf: (scenario: Scenario) => number,
 ): Shrunk {
   if (last.finished) return last;
-  const sizeOf = (each: Scenario) => each.faults.length + operationsOf(each);
-  const fits = (each: Scenario) => sizeOf(each) <= sizeOf(original);
+  const fits = (each: Scenario) =>
+    each.faults.length <= original.faults.length && operationsOf(each) <= operationsOf(original);
   return { ...last, scenario: [last.scenario, random.scenario].find(fits) ?? original };
 }
 
