@@ -11,7 +11,7 @@ import { type CellKind, merged, type Timeline, Track } from './track.js';
 /** After the first {@link EXACT_MAX} values of a run, each cell keeps this many exactly. */
 const EXACT_IN_CELL_MAX = 2000;
 
-/** After this many values of a share, its zeros and ones are only counted. */
+/** After this many values, zeros and ones are only counted. They are all the values of a share, and most of those of a wait. */
 const OUTCOMES_MAX = 2000;
 
 const binsOf = (cell: MeasureCell): Map<number, Bin> => (cell.bins ??= new Map());
@@ -61,12 +61,11 @@ export class MeasureRecorder extends Track<MeasureCell> {
     }
     cell.count += count;
     cell.sum += count * value;
-    if ((value === 0 || value === 1) && this.exact >= OUTCOMES_MAX && this.identity.unit === 'share')
-      this.countOutcome(cell, value, count);
+    if ((value === 0 || value === 1) && this.exact >= OUTCOMES_MAX) this.countOutcome(cell, value, count);
     else this.keep(cell, value, count);
   }
 
-  /** Like {@link add}, for one value at the present instant. It is faster for the outcomes of a share. */
+  /** Like {@link add}, for one value at the present instant. It is faster for zeros and ones. */
   addNow(value: number): void {
     const { cell } = this;
     const last = value === 0 || value === 1 ? this.outcomes[value]! : undefined;

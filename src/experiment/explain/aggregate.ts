@@ -161,6 +161,7 @@ function trackStatistics(scenario: Scenario, evaluator: Evaluator) {
   let shares = createShares([]);
   const readings: RunMetrics[] = [];
   let measures: ReportData['measures'] | undefined;
+  let estimates: ReturnType<typeof estimate> | undefined;
   return {
     add(run: RunSummary): void {
       if (runs.length === 0) {
@@ -172,11 +173,11 @@ function trackStatistics(scenario: Scenario, evaluator: Evaluator) {
       tails.add(run.metrics);
       shares.add(run.metrics);
       evaluator.add({ kind: 'finished', summary: run });
-      measures = undefined;
+      measures = estimates = undefined;
       readings.push({ statistics: readMetrics(statistics, run.metrics), counts: countsOf(scenario, run) });
     },
     readings,
-    estimates: () => estimate(statistics, readings, { merged, tails, shares, steadiness }),
+    estimates: () => (estimates ??= estimate(statistics, readings, { merged, tails, shares, steadiness })),
     measured: () =>
       (measures ??= measureRows(
         runs.map((run) => run.measures.filter(({ key }) => !isSampled(key))),
