@@ -38,7 +38,7 @@ function time(units: number, work: () => void): number {
 }
 
 const bytesOf = (histogram: Histogram) =>
-  histogram.blocks.reduce((sum, block) => sum + (block?.byteLength ?? 0), histogram.totals.byteLength);
+  histogram.blocks.reduce((sum, block) => sum + 8 * (block?.length ?? 0), histogram.totals.byteLength);
 
 const spreads = [
   { name: '1 ms to 8 ms', values: draw(20, 23) },

@@ -28,7 +28,8 @@ export interface Histogram {
   readonly few: number[];
 }
 
-type Blocks = (Float64Array | undefined)[];
+/** A typed array takes ten times as long to create as a list, and a run needs thousands of blocks. */
+type Blocks = (number[] | undefined)[];
 
 /** The range of values in one bucket, inclusive, narrowed to the minimum and maximum recorded. */
 export interface Bucket {
@@ -49,6 +50,10 @@ const LIFT = 16_777_216;
 const CARRY = 4_503_599_627_370_496;
 /** Minimum expected number of observations beyond a quantile. */
 export const BEYOND_MIN = 5;
+
+/** V8 stores it as a list of doubles, which the garbage collector need not read. */
+const EMPTY_BLOCK = [0.5];
+for (let slot = 0; slot < SUB_BUCKETS; slot++) EMPTY_BLOCK[slot] = 0;
 
 const COUNT = 0;
 const MIN = 1;
@@ -103,7 +108,7 @@ const blocksOf = ({ blocks, few }: Histogram): Blocks =>
 
 function countIn(blocks: Blocks, value: number): void {
   const block = blockOf(value);
-  blocks[block] ??= new Float64Array(SUB_BUCKETS);
+  blocks[block] ??= EMPTY_BLOCK.slice();
   blocks[block][slotOf(value)]! += 1;
 }
 

@@ -19,7 +19,7 @@ import type { Durations } from './time-series.js';
 /** A list of this many durations takes less memory than a histogram, and is cheaper to fill. */
 const BATCH_MAX = 256;
 /** A cell that has a histogram moves its durations there in batches of this size. */
-const BATCH = 128;
+const BATCH = 64;
 
 /** V8 stores it as a list of doubles from the start. */
 export const emptyBatch = (): number[] => [Number.NaN];
@@ -53,7 +53,7 @@ while (UNUSED.length < BATCH_MAX) UNUSED.push(Number.NaN);
 function makeRoom(cell: Durations): void {
   const { batch, size } = cell;
   if (size < (cell.histogram === undefined ? BATCH_MAX : BATCH)) {
-    cell.batch = UNUSED.slice(0, (size < 64 ? 4 : 2) * size);
+    cell.batch = UNUSED.slice(0, 4 * size);
     for (let i = 0; i < size; i++) cell.batch[i] = batch[i]!;
     return;
   }
