@@ -37,6 +37,9 @@ const ROWS: Readonly<Record<string, Row>> = {
   autoscaler: { file: 'bench/beside/autoscaler.yaml', seconds: 300, seeds: 3 },
 };
 
+/** Earlier commits shed all operations beyond 10,000 by default, and would then simulate a smaller overload. */
+const NO_SHEDDING = 'maxInFlight: 1000000';
+
 /** The CLI runs with the same flags. */
 const FLAGS = ['--no-allocation-site-pretenuring', '--heap-growing-percent=50', '--expose-gc'];
 
@@ -54,7 +57,7 @@ async function serve({ file, seconds, overload }: Row, build: string, engine: st
   const stated = readFileSync(`${ROOT}/${file}`, 'utf8').replace(/^(duration|warmUp):.*/gm, '');
   const text = overload
     ? stated
-        .replace(/ arrivals: \w+\(.*?\)/, ` arrivals: poisson(${overload}/s)`)
+        .replace(/ arrivals: \w+\(.*?\)(, |\n +)/, ` arrivals: poisson(${overload}/s)$1${NO_SHEDDING}$1`)
         .replace(/^faults:\n.*/m, '')
     : stated;
   const read = parseScenario(`${text}\nduration: ${seconds}s\nwarmUp: 0s`, { file, models });
