@@ -240,13 +240,16 @@ export const BALANCER = {
   priorityOffset: ['5ms'],
 };
 
+/** The pilot runs of a warm cache take ten times as long as most systems. */
+const STARTS = ['cold', 'cold', 'cold', 'cold', 'cold', 'warm'];
+
 export const CACHE = {
   threads: [1],
   service: TIMES,
   cachedOperations: [['read']],
   setOperations: [['buy']],
   hitRatio: ['70%'],
-  start: ['cold'],
+  start: STARTS,
   like: ['redis', 'memcached'],
   eviction: ['fifo', 'lfu'],
   capacity: [3, 20],
@@ -269,6 +272,7 @@ export const CACHE = {
   lockTimeout: ['5ms'],
   beta: [2],
 };
+const { start, ...OF_STARTED_CACHE } = CACHE;
 
 export const DATABASE = {
   service: [...TIMES, { read: '2ms', write: 'exponential(5ms)' }],
@@ -546,7 +550,7 @@ export const systems = some(
       inner: service([...STORES, 'call leaf.read', 'call every cache.read'], STORE_POLICIES),
       leaf: service([], {}),
       cache: some(
-        { model: ['caching/cache'], count: FEW, params: some({}, CACHE, 5) },
+        { model: ['caching/cache'], count: FEW, params: some({ start }, OF_STARTED_CACHE, 5) },
         { calls: some({ cache: policy() }), ...PLACED },
       ),
       db: some(

@@ -11,7 +11,6 @@ import {
   KNOWN_NULL,
   type Lowering,
   OK,
-  type Op,
   type Outcome,
   putAt,
   type Reporter,
@@ -83,7 +82,7 @@ const sharedEntry: State['entries']['shared'] = (entry) =>
 
 type Action = 'read' | 'fill' | 'set' | 'delete';
 
-class Cache implements Behaviour, Caller {
+class Cache implements Behaviour {
   private readonly ctx: Ctx;
   private readonly threads: Station;
   private readonly service: Draw;
@@ -113,16 +112,7 @@ class Cache implements Behaviour, Caller {
       putAt(this.actions, request.op.index, this.actionOf(request));
     server.addTasks(1);
     if (holder === server.id) this.threads.work(this.service(), server.jobs.take(request));
-    else server.relay(this, request, holder);
-  }
-
-  /** The holder of the key has responded. */
-  answered({ source, outcome, result }: Request): void {
-    this.respond(source!, outcome!, result);
-  }
-
-  ended(source: Request, _: Op, response: Response): void {
-    this.respond(source, relayed(response), response.value);
+    else server.relay(new Forwarded(this, request), holder);
   }
 
   proceed(job: Job): void {
@@ -173,7 +163,7 @@ class Cache implements Behaviour, Caller {
     fill(this.state, name, { result: ok(value), took }, NO_LEASE, ctx);
   }
 
-  private respond(request: Request, outcome: Outcome, value: Json): void {
+  respond(request: Request, outcome: Outcome, value: Json): void {
     this.server.addTasks(-1);
     this.server.respond(request, outcome, value);
   }
@@ -197,5 +187,21 @@ class Cache implements Behaviour, Caller {
   needsIdentity(): boolean {
     const { calls, name } = this.server.node.group;
     return calls[name]?.fallback?.kind === 'call';
+  }
+}
+
+/** A request that has been passed to the holder of its key. */
+class Forwarded implements Caller {
+  constructor(
+    private readonly cache: Cache,
+    readonly source: Request,
+  ) {}
+
+  answered({ outcome, result }: Request): void {
+    this.cache.respond(this.source, outcome!, result);
+  }
+
+  ended(response: Response): void {
+    this.cache.respond(this.source, relayed(response), response.value);
   }
 }

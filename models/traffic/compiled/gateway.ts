@@ -38,7 +38,7 @@ export const gatewayLowering: Lowering = {
   lower: () => ({ behaviourOf: (server) => new Gateway(server), generalStations: ['queue'] }),
 };
 
-class Gateway implements Behaviour, Caller {
+class Gateway implements Behaviour {
   private readonly ctx: Ctx;
   private readonly hasQueue: boolean;
 
@@ -86,18 +86,7 @@ class Gateway implements Behaviour, Caller {
   }
 
   private forward(request: Request): void {
-    this.server.relay(this, request, this.ctx.params.upstream, this.state.toServer);
-  }
-
-  answered({ source, outcome, result }: Request): void {
-    this.server.respond(source!, outcome!, result);
-  }
-
-  ended(source: Request, _: Op, response: Response): void {
-    // A compiled reply is degraded only if it is a success.
-    if (response.degraded && response.status !== 'ok')
-      this.server.tier.giveUp('a fallback of a gateway that responds no');
-    else this.server.respond(source, relayed(response), response.value);
+    this.server.relay(new Forwarded(this.server, request), this.ctx.params.upstream, this.state.toServer);
   }
 
   private get state(): State {
@@ -106,5 +95,23 @@ class Gateway implements Behaviour, Caller {
 
   needsIdentity(op: Op): boolean {
     return this.ctx.params.upstream.some((id) => this.server.passesIdentity(id, op));
+  }
+}
+
+class Forwarded implements Caller {
+  constructor(
+    private readonly server: Server,
+    readonly source: Request,
+  ) {}
+
+  answered({ outcome, result }: Request): void {
+    this.server.respond(this.source, outcome!, result);
+  }
+
+  ended(response: Response): void {
+    // A compiled reply is degraded only if it is a success.
+    if (response.degraded && response.status !== 'ok')
+      this.server.tier.giveUp('a fallback of a gateway that responds no');
+    else this.server.respond(this.source, relayed(response), response.value);
   }
 }

@@ -169,7 +169,7 @@ class Proxied implements Job, Caller {
     const { own } = this.balancer;
     this.since = own.tier.loop.now;
     noteAttempt(state, server, own.node.ctx);
-    own.relay(this, this.source, server.id, state.policies.request);
+    own.relay(this, server.id, state.policies.request);
   }
 
   private attempt(): void {
@@ -209,7 +209,7 @@ class Proxied implements Job, Caller {
     this.balancer.free = this;
   }
 
-  ended(_source: Request, _op: Op, response: Response): void {
+  ended(response: Response): void {
     this.conclude(relayed(response), response.value);
   }
 

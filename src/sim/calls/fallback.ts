@@ -25,7 +25,7 @@ export const FALLBACKS: readonly Variant[] = [
 /** The outcome of an operation whose attempts all failed. It is unknown if any attempt may have taken effect. */
 export function failureOf({ unknownOutcome, tokens }: Operation, last: Response): Response {
   const weakest: Response =
-    unknownOutcome === undefined
+    unknownOutcome === undefined || (unknownOutcome === last && last.status === 'unknown')
       ? last
       : { ...last, status: 'unknown', error: unknownOutcome.error, code: unknownOutcome.code };
   return weakest.tokens === tokens ? weakest : { ...weakest, tokens };

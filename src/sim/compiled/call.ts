@@ -15,19 +15,20 @@ import { relayedOf } from '../world/processes.js';
 import { type Caller, DEGRADED, OK, type Op, type Request } from './request.js';
 
 export class Call implements OutgoingRequest, RequestSpec {
+  readonly source: Request;
   readonly key: Json | undefined;
   readonly sequence: number;
 
   /** @param identity that of `source` if the call passes that request on */
   constructor(
     readonly caller: Caller,
-    readonly source: Request,
     readonly op: Op,
     readonly value: Json,
     readonly tokens: Tokens | undefined,
     private readonly identity: Identity | undefined,
-    { key, sequence } = source,
+    { key, sequence } = caller.source,
   ) {
+    this.source = caller.source;
     this.key = key;
     this.sequence = sequence;
   }
@@ -67,7 +68,7 @@ export function ended(response: Response, { outgoing }: Operation): void {
   if (response.tokens !== undefined) source.seen = joinTokens(source.seen, response.tokens);
   // Its next call may repeat a failed one, which only the call engine counts.
   if (source.depth >= 0 && (response.status !== 'ok' || response.degraded === true)) source.withExtras();
-  caller.ended(source, op, response);
+  caller.ended(response, op);
 }
 
 /** The outcome that a proxy passes back. */

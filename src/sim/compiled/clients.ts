@@ -66,12 +66,16 @@ class Pending extends OpenOperation implements Caller {
     super();
   }
 
-  answered(request: Request): void {
-    if (request.outcome === OK) this.group.complete(this, SUCCESS, request.result, request.server.id, 'ok');
-    else this.ended(request.source!, request.op, request.reply() as Response);
+  get source(): Request {
+    return this.group.source;
   }
 
-  ended(_source: Request, _op: Op, response: Response): void {
+  answered(request: Request): void {
+    if (request.outcome === OK) this.group.complete(this, SUCCESS, request.result, request.server.id, 'ok');
+    else this.ended(request.reply() as Response);
+  }
+
+  ended(response: Response): void {
     const { degraded, status, value, from } = response;
     this.group.complete(
       this,
@@ -129,7 +133,7 @@ export class CompiledClients implements Clients {
   /** The operation that is beginning. */
   private readonly spec: { f: string; key: Json; value: Json } = { f: '', key: null, value: null };
   /** Stands for the request on whose behalf a server would call. */
-  private readonly source: Request;
+  readonly source: Request;
   private readonly firstSeed: number;
   private readonly hasFallbackCall: boolean;
   private readonly thinkTime: (() => Duration) | undefined = undefined;
@@ -149,7 +153,7 @@ export class CompiledClients implements Clients {
     const targets = world.groups.get(group.target)!.members;
     this.limits = { until, maxOperations, maxInFlight };
     this.target = targets[0]!;
-    this.source = new Request(tier, undefined as never, undefined as never);
+    this.source = new Request(undefined as never, undefined as never, undefined as never);
     this.source.depth = -1;
     if (world.spans !== undefined) this.source.withExtras().isTraced = true;
     this.hasFallbackCall = group.fallback.kind === 'call';

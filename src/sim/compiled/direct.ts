@@ -30,19 +30,25 @@ export function promote(request: Request): void {
   if (isDirect(request)) routeOf(request).promote(request);
 }
 
+/** Typed arrays take long to create, so short lists share this one. */
+const SHORT_KEYS = new Float64Array(1024);
+
 /** Marks the requests as unlisted, and returns the direct ones in the order of their ids. */
 function takeOpen(recent: readonly Request[]): readonly Request[] {
-  const open = objectList<Request>();
-  for (const request of recent) {
+  const { length } = recent;
+  const keys = length <= SHORT_KEYS.length ? SHORT_KEYS : new Float64Array(length);
+  const anyId = recent.find(isDirect)?.id ?? 0;
+  let count = 0;
+  for (let i = 0; i < length; i++) {
+    const request = recent[i]!;
     request.timeoutSeq = UNLISTED;
-    if (isDirect(request)) open.push(request);
+    // A number has both an id and its place, because a typed array sorts without a callback. The product stays below 2^53.
+    if (isDirect(request)) keys[count++] = (request.id - anyId) * length + i;
   }
-  // A number has both an id and its place, because a typed array sorts without a callback. The product stays below 2^53.
-  const { length } = open;
-  const keys = new Float64Array(length);
-  for (let i = 0; i < length; i++) keys[i] = (open[i]!.id - open[0]!.id) * length + i;
-  keys.sort();
-  return open.map((_, i) => open[keys[i]! - Math.floor(keys[i]! / length) * length]!);
+  keys.subarray(0, count).sort();
+  const open = objectList<Request>();
+  for (let i = 0; i < count; i++) open.push(recent[keys[i]! - Math.floor(keys[i]! / length) * length]!);
+  return open;
 }
 
 /** The timeout events of calls with equal timeouts. These are due in order, so only the first is in the loop. */

@@ -30,17 +30,18 @@ export interface Chore {
 }
 
 export class Job implements Event {
-  /** While it waits at a station, `at` is its arrival there. An unused job leads to the `next` unused one. */
-  at: Instant = -0;
+  /** While it waits at a station, `at` is the length of its work. An unused job leads to the `next` unused one. */
+  at: number = -0;
   seq = 0;
   next: Event | undefined = undefined;
 
   /** If it is set, `request` has no meaning. */
   chore: Chore | undefined = undefined;
-  /** The station of its work, the arrival there, and the node's work time at which it is done. While it waits, `ends` is its work. */
+  /** The station of its work, and the arrival there. */
   station: Place | undefined = undefined;
   arrivedAt: Instant = -0;
-  ends: Duration = -0;
+  /** The node's work time at which it is done, if the node's speed has ever changed. */
+  ends: number | undefined = undefined;
   /** The station at which it holds a server, and the arrival there. */
   held: Place | undefined = undefined;
   askedAt: Instant = -0;

@@ -2,7 +2,6 @@
 
 import { cached } from '../../kernel/cached.js';
 import { put } from '../../kernel/collect.js';
-import { onFirstUse } from '../../kernel/random.js';
 import type { Duration } from '../../kernel/time.js';
 import type { Distribution } from '../../language/distributions/index.js';
 import type { Callee, Relayed } from '../../model/index.js';
@@ -11,6 +10,7 @@ import { keywordOf } from '../steps/keywords.js';
 import { allSteps } from '../steps/parts.js';
 import type { Step } from '../steps/step.js';
 import { compileDraw } from '../world/draw.js';
+import { ReadAhead } from '../world/read-ahead.js';
 import { byIndex, itemAt, putAt } from './by-index.js';
 import { failure, type Op } from './request.js';
 import { Route } from './route.js';
@@ -110,6 +110,7 @@ export class Instruction {
 /** Where a request begins, and the operation that its calls inherit. */
 class Entry {
   constructor(
+    readonly requested: Op | undefined,
     readonly first: Instruction | undefined,
     readonly op: Op,
   ) {}
@@ -119,6 +120,8 @@ export class Program {
   private readonly lowered = new Map<string, Instruction | undefined>();
   private readonly routed: Instruction[] = [];
   private readonly entries = byIndex<Entry>();
+  /** That of the last request. The next one usually has the same operation. */
+  last = new Entry(undefined, undefined, undefined as never);
 
   /** @param param the parameter that has the steps */
   constructor(
@@ -150,7 +153,8 @@ export class Program {
   }
 
   entryOf(op: Op): Entry {
-    return itemAt(this.entries, op.index) ?? this.addEntry(op);
+    this.last = itemAt(this.entries, op.index) ?? this.addEntry(op);
+    return this.last;
   }
 
   needsIdentity(op: Op): boolean {
@@ -171,8 +175,8 @@ export class Program {
     if (handler !== undefined && !lowered.has(handler.operation))
       lowered.set(handler.operation, this.sequence(handler.steps, namer(handler.operation))(undefined));
     const entry = handler
-      ? new Entry(lowered.get(handler.operation), tier.op(handler.f))
-      : new Entry(create('end', '', { isStep: false, failure: failure(`no operation ${op.name}`) }), op);
+      ? new Entry(op, lowered.get(handler.operation), tier.op(handler.f))
+      : new Entry(op, create('end', '', { isStep: false, failure: failure(`no operation ${op.name}`) }), op);
     return putAt(this.entries, op.index, entry);
   }
 
@@ -223,7 +227,8 @@ export class Program {
         };
       }
       case 'fail': {
-        const draw = step.share === 1 ? undefined : onFirstUse(stream);
+        const draws = new ReadAhead(stream);
+        const draw = step.share === 1 ? undefined : () => draws.batch[draws.next()]!;
         return plain('end', { draw, amounts: [step.share], failure: failure('internal error') });
       }
       case 'respond':

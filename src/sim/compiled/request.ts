@@ -54,17 +54,20 @@ interface Receiver {
   arrive(request: Request): void;
 }
 
-/** Takes the reply to a request: the route of a direct call, or else the tier, for the call engine. */
+/** Takes the reply to a request at the node `from`: the route of a direct call, or else the call engine. */
 export interface Sender {
+  readonly from: NodeId;
   returned(request: Request): void;
 }
 
-/** What waits for a call that is made on behalf of the request `source`. */
+/** What waits for a call. */
 export interface Caller {
+  /** The request on whose behalf it calls. */
+  readonly source: Request;
   /** The reply to a direct call is `OK`, `DEGRADED` or `KNOWN_NULL`. */
   answered(request: Request): void;
   /** Any other end of a call. */
-  ended(source: Request, op: Op, response: Response): void;
+  ended(response: Response, op: Op): void;
 }
 
 /** What few requests have. */
@@ -92,7 +95,6 @@ export class Request implements Packet, Event {
   next: Event | undefined = undefined;
 
   id = 0;
-  from: NodeId = 0;
   key: Json | undefined = undefined;
   value: Json = null;
   sequence = 0;
@@ -111,8 +113,6 @@ export class Request implements Packet, Event {
 
   // At the caller. `caller` is set for as long as the call is direct; see `route.ts`.
   caller: Caller | undefined = undefined;
-  /** The request on whose behalf it is sent. */
-  source: Request | undefined = undefined;
   dueAt: Instant = -0;
   /** The `seq` of its timeout event, or else `UNLISTED` or `RECENT`; see `direct.ts`. */
   timeoutSeq = UNLISTED;
@@ -129,6 +129,10 @@ export class Request implements Packet, Event {
 
   get kind(): 'request' {
     return 'request';
+  }
+
+  get from(): NodeId {
+    return this.sender.from;
   }
 
   get f(): string {

@@ -9,7 +9,7 @@
 import type { FlowRecorder } from '../../analysis/record/flow.js';
 import type { Json } from '../../kernel/json.js';
 import type { Duration } from '../../kernel/time.js';
-import type { Policy } from '../../model/index.js';
+import type { NodeId, Policy } from '../../model/index.js';
 import { DEPTH_MAX } from '../calls/calls.js';
 import { type ConnectionPool, FREE } from '../calls/connection/pool.js';
 import { Attempt, type Edge, Operation } from '../calls/edge.js';
@@ -28,6 +28,7 @@ import type { Endpoint, Tier } from './tier.js';
 const STATELESS_FOR_ONE = ['sticky', 'round-robin', 'pinned', 'hash', 'by-key', 'primary'];
 
 export class Route implements DirectSender {
+  readonly from: NodeId;
   readonly flow: FlowRecorder;
   readonly timeout: Duration;
   /** Whether the policy allows every first attempt to be direct. */
@@ -41,6 +42,9 @@ export class Route implements DirectSender {
   /** Set if the policy is just a pool whose connections cost nothing. A call that finds a free slot is direct. */
   private readonly pool: FixedPool<unknown> | undefined;
   private readonly policy: Policy;
+  private readonly mayCallItself: boolean;
+  /** What the balancer sees of a call. */
+  private readonly spec: { readonly f: string; key: Json | undefined; readonly value: null };
 
   constructor(
     private readonly tier: Tier,
@@ -61,6 +65,7 @@ export class Route implements DirectSender {
     const isAlone = members.length === 1 && (kind === 'pinned' || group.members.length === 1);
     const isFree = transport === undefined || (transport as ConnectionPool).spec === FREE;
     const hasOthers = (edge.breaker ?? edge.budget ?? edge.hedge ?? edge.keyPools) !== undefined;
+    this.from = node.id;
     this.flow = edge.flow;
     this.timeout = policy.timeout;
     this.isDirectWithoutGates = isOpen && edge.isPlain && transport === undefined;
@@ -77,11 +82,14 @@ export class Route implements DirectSender {
       (!this.only && (balancer.sent ?? balancer.prefer ?? balancer.ended) !== undefined);
     this.pool = isOpen && isFree && !hasOthers && pool instanceof FixedPool ? pool : undefined;
     this.policy = policy;
+    this.mayCallItself = group === node.group;
+    this.spec = { f: op.name, key: undefined, value: null };
   }
 
   /**
-   * Calls on behalf of the request `source`. For a direct call, it does what `Calls.call` does.
+   * For a direct call, it does what `Calls.call` does.
    *
+   * @param source that of the caller
    * @param identity that of the call, if `source` has one
    */
   call(caller: Caller, source: Request, value: Json, identity: Identity | undefined): void {
@@ -93,20 +101,18 @@ export class Route implements DirectSender {
       (this.isAlwaysDirect === false || source.extras !== undefined || source.depth >= DEPTH_MAX) &&
       !this.mayBeDirect(source)
     ) {
-      calls.call(this.edge, new Call(caller, source, op, value, tokens, identity), ended, this.given);
+      calls.call(this.edge, new Call(caller, op, value, tokens, identity), ended, this.given);
       return;
     }
     const { now } = tier.loop;
     const request = tier.take(this, this.only ?? this.pick(source), op);
     request.id = calls.nextId++;
-    request.from = this.node.id;
     request.key = source.key;
     request.value = value;
     request.sequence = source.sequence;
     request.depth = source.depth + 1;
     request.tokens = tokens;
     request.caller = caller;
-    request.source = source;
     request.dueAt = now;
     const cell = this.flow.current();
     cell.due++;
@@ -118,7 +124,8 @@ export class Route implements DirectSender {
     if (now + this.timeout < timeouts.earliest) timeouts.wakeAt(now + this.timeout);
     if (identity !== undefined) this.identify(request, identity);
     if (this.isWatched === true) this.sent(request);
-    tier.transmit(request.from, request.server.id, request);
+    if (this.mayCallItself === true || !tier.transmitsSimply(request))
+      tier.transmit(this.from, request.server.id, request);
   }
 
   /** The reply reaches the caller. For an answer, it does what `Calls.reply` does. */
@@ -136,7 +143,7 @@ export class Route implements DirectSender {
     this.flow.end(request, outcome === DEGRADED);
     request.caller = undefined;
     if (request.timeoutSeq >= 0) request.timeoutSeq = UNLISTED;
-    if (seen !== undefined) request.source!.seen = joinTokens(request.source!.seen, seen);
+    if (seen !== undefined) caller!.source.seen = joinTokens(caller!.source.seen, seen);
     caller!.answered(request);
     tier.release(request);
   }
@@ -153,7 +160,8 @@ export class Route implements DirectSender {
   }
 
   private pick({ key }: Request): Endpoint {
-    return this.tier.servers[this.edge.balancer.pick({ f: this.op.name, key, value: null })]!;
+    this.spec.key = key;
+    return this.tier.servers[this.edge.balancer.pick(this.spec)]!;
   }
 
   private identify(request: Request, identity: Identity): void {
@@ -201,11 +209,11 @@ export class Route implements DirectSender {
       extras.connection = extras.call = undefined;
     }
     this.tier.calls.waiting.add(attempt);
-    request.sender = this.tier;
-    request.caller = request.source = undefined;
+    request.sender = this.tier.engineAt(this.from);
+    request.caller = undefined;
     return attempt;
   }
 }
 
 const callOf = (request: Request, identity: Identity | undefined): Call =>
-  new Call(request.caller!, request.source!, request.op, request.value, request.tokens, identity, request);
+  new Call(request.caller!, request.op, request.value, request.tokens, identity, request);

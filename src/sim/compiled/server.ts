@@ -116,8 +116,9 @@ export class Server implements Endpoint {
     return true;
   }
 
-  /** Passes a request on unchanged, like `ctx.relay`. */
-  relay(caller: Caller, request: Request, to: Callee, given?: Partial<Policy>): void {
+  /** Passes the source of a caller on unchanged, like `ctx.relay`. */
+  relay(caller: Caller, to: Callee, given?: Partial<Policy>): void {
+    const request = caller.source;
     const { op } = request;
     const routes = itemAt(this.routes, op.index) ?? putAt(this.routes, op.index, byIndex());
     const route = itemAt(routes, firstOf(to)) ?? putAt(routes, firstOf(to), this.createRoute(op, to, given));
@@ -133,7 +134,8 @@ export class Server implements Endpoint {
     request.outcome = outcome;
     request.result = value;
     const isPlain = request.extras === undefined && request.caller !== undefined;
-    if (isPlain || this.noteResponse(request)) this.tier.transmit(this.id, request.from, request);
+    if (isPlain ? !this.tier.transmitsSimply(request) : this.noteResponse(request))
+      this.tier.transmit(this.id, request.from, request);
   }
 
   /** Does the rest of `Callers.respond`. Returns false if the request has no caller, and has thereby ended. */

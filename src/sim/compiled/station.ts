@@ -70,12 +70,11 @@ export class Station implements OpenStation {
 
   /** Occupies a server for some work, and then lets the job proceed. The queue must have no limit. */
   work(work: Duration, job: Job): void {
-    if (this.enter()) {
-      job.arrivedAt = this.loop.now;
-      job.waited = undefined;
-      this.begin(job, work);
-    } else {
-      job.ends = work;
+    job.arrivedAt = this.loop.now;
+    job.waited = undefined;
+    if (this.enter()) this.begin(job, work);
+    else {
+      job.at = work;
       this.wait(work, job);
     }
   }
@@ -88,7 +87,10 @@ export class Station implements OpenStation {
 
   /** Asks for a thread or a connection until the job ends. If the request must wait, its job proceeds when it has one. */
   hold(request: Request): Job | undefined {
-    if (!this.enter()) return void this.wait(Infinity, request);
+    if (!this.enter()) {
+      request.at = this.loop.now;
+      return void this.wait(Infinity, request);
+    }
     const job = this.grant(request);
     job.askedAt = this.loop.now;
     job.waitedToHold = undefined;
@@ -130,7 +132,6 @@ export class Station implements OpenStation {
   }
 
   private wait(work: Duration, waiter: Job | Request): void {
-    waiter.at = this.loop.now;
     waiter.next = undefined;
     if (this.queued++ === 0) this.first = waiter;
     else this.last!.next = waiter;
@@ -139,15 +140,11 @@ export class Station implements OpenStation {
   }
 
   private begin(job: Job, work: Duration): void {
-    const { loop } = this;
     job.station = this;
     job.order = this.begun++;
     if (this.spans !== undefined) this.spans.changed('began', job, work);
     if (this.node.fullSpeed === false) this.beginSlowly(job, work);
-    else {
-      job.ends = loop.now + work;
-      loop.after(work, job);
-    }
+    else this.loop.after(work, job);
   }
 
   private grant(request: Request): Job {
@@ -176,18 +173,16 @@ export class Station implements OpenStation {
   private admitNext(): void {
     const { loop } = this;
     const waiter = this.first!;
-    const { at } = waiter;
     this.first = waiter.next as Job | Request | undefined;
     this.queued--;
     if (waiter instanceof Request) {
       const job = this.grant(waiter);
-      job.askedAt = at;
-      job.waitedToHold = loop.now - at;
+      job.askedAt = waiter.at;
+      job.waitedToHold = loop.now - waiter.at;
       loop.after(0, job);
     } else {
-      waiter.arrivedAt = at;
-      waiter.waited = loop.now - at;
-      this.begin(waiter, waiter.ends);
+      waiter.waited = loop.now - waiter.arrivedAt;
+      this.begin(waiter, waiter.at);
     }
   }
 
@@ -265,13 +260,14 @@ export class Station implements OpenStation {
   /** After a pause, the event of a job comes too early. */
   private isDone(job: Job): boolean {
     const { node, loop } = this;
-    if (node.mode !== 'paused' && job.ends - workTime(node, loop.now) < 0.5) return true;
+    if (node.mode !== 'paused' && (job.ends ?? job.at) - workTime(node, loop.now) < 0.5) return true;
     this.catchUp(job);
     return false;
   }
 
   catchUp(job: Job): void {
     const { node, loop } = this;
+    job.ends ??= job.at;
     if (node.mode === 'paused') node.frozen.push(job as Node['frozen'][number]);
     else loop.after(Math.max(0, lengthOfWork(node, job.ends - workTime(node, loop.now))), job);
   }
@@ -360,8 +356,10 @@ export class Station implements OpenStation {
         of,
       );
     const holding = this.inService === 0 ? [] : this.jobs.all.filter(({ held }) => held === this);
-    for (let each = this.first; each !== undefined; each = each.next as typeof each)
-      visit(each, each.at, now - each.at);
+    for (let each = this.first; each !== undefined; each = each.next as typeof each) {
+      const arrivedAt = each instanceof Request ? each.at : each.arrivedAt;
+      visit(each, arrivedAt, now - arrivedAt);
+    }
     for (const job of this.working()) visit(job, job.arrivedAt, job.waited);
     for (const job of holding.sort((a, b) => a.askedAt - b.askedAt))
       visit(job, job.askedAt, job.waitedToHold);

@@ -68,8 +68,10 @@ export class Task extends Job implements Caller {
   override proceed(begins: boolean): void {
     const { request } = this;
     let at = this.step;
-    if (begins === true && this.fork === undefined)
-      ({ first: at, op: this.op } = this.program.entryOf(request.op));
+    if (begins === true && this.fork === undefined) {
+      const { last } = this.program;
+      ({ first: at, op: this.op } = last.requested === request.op ? last : this.program.entryOf(request.op));
+    }
     for (; at !== undefined; at = this.step) {
       if ((this.isOpen === true || request.extras !== undefined) && at.isStep && this.endsBefore(at)) break;
       this.step = at.next;
@@ -163,6 +165,10 @@ export class Task extends Job implements Caller {
 
   // ---- calls
 
+  get source(): Request {
+    return this.request;
+  }
+
   private call(at: Instruction): void {
     const { request } = this;
     const op = at.op ?? this.op!;
@@ -188,7 +194,7 @@ export class Task extends Job implements Caller {
     this.proceed(false);
   }
 
-  ended(_: Request, op: Op, response: Response): void {
+  ended(response: Response, op: Op): void {
     if (response.status === 'ok') this.succeeded(op, response.value, response.degraded === true);
     else if (response.code === 'known-null') this.knowsNull(op);
     else this.failWith(resultOf(response));

@@ -17,6 +17,7 @@ import type { Network } from '../world/network.js';
 import type { Node } from '../world/node.js';
 import type { Trace } from '../world/trace.js';
 import type { World } from '../world/world.js';
+import { byIndex, itemAt, putAt } from './by-index.js';
 import { DirectCalls, promote } from './direct.js';
 import { Action, type Loop } from './loop.js';
 import { type Op, type Packet, Request, type Sender } from './request.js';
@@ -31,7 +32,18 @@ export type Endpoint = Request['server'] & {
 /** The run has met something that only the general engine can do, and must begin again there. */
 export class Unsupported extends Error {}
 
-export class Tier implements Carrier, Sender {
+class EngineSender implements Sender {
+  constructor(
+    private readonly tier: { returned(request: Request): void },
+    readonly from: NodeId,
+  ) {}
+
+  returned(request: Request): void {
+    this.tier.returned(request);
+  }
+}
+
+export class Tier implements Carrier {
   readonly loop: Loop;
   readonly calls: Calls;
   readonly direct: DirectCalls;
@@ -46,6 +58,7 @@ export class Tier implements Carrier, Sender {
   private readonly isSimple: boolean;
   /** The first unused request. */
   private free: Request | undefined = undefined;
+  private readonly engines = byIndex<Sender>();
   private lastOp: Op | undefined = undefined;
   private readonly ops = new Map<string, Op>();
   /** The messages that stand for packets in the trace. */
@@ -117,6 +130,10 @@ export class Tier implements Carrier, Sender {
 
   // ---- requests that the call engine sends
 
+  engineAt(from: NodeId): Sender {
+    return itemAt(this.engines, from) ?? putAt(this.engines, from, new EngineSender(this, from));
+  }
+
   send(
     { operation: { edge, outgoing, policy }, id, to, traced }: Attempt,
     left: Duration | undefined,
@@ -124,9 +141,8 @@ export class Tier implements Carrier, Sender {
     const server = this.servers[to];
     if (server === undefined || traced !== undefined || outgoing.request === CONNECT) return false;
     const { f, key, value = null } = outgoing.request;
-    const request = this.take(this, server, this.op(f));
+    const request = this.take(this.engineAt(edge.caller), server, this.op(f));
     request.id = id;
-    request.from = edge.caller;
     request.key = key;
     request.value = value;
     request.sequence = outgoing.sequence;
@@ -142,10 +158,9 @@ export class Tier implements Carrier, Sender {
   /** Takes over a request that has arrived as a message. */
   adopt(message: RequestMessage, to: NodeId): void {
     const server = this.servers[to]!;
-    const request = this.take(this, server, this.op(message.name ?? message.f));
+    const request = this.take(this.engineAt(message.from), server, this.op(message.name ?? message.f));
     const extras = request.withExtras();
     request.id = message.id;
-    request.from = message.from;
     request.key = message.key;
     request.value = message.value ?? null;
     request.sequence = message.sequence;
@@ -185,21 +200,17 @@ export class Tier implements Carrier, Sender {
 
   // ---- the network
 
-  /** Sends a request or its reply. */
-  transmit(from: NodeId, to: NodeId, request: Request): void {
+  /** Sends the request or the reply of a direct call between two nodes, and returns true, unless `transmit` must do that. */
+  transmitsSimply(request: Request): boolean {
     const { network } = this;
-    if (
-      this.isSimple === true &&
-      from !== to &&
-      network.rules.length === 0 &&
-      request.extras?.isTraced !== true
-    ) {
-      network.sent++;
-      this.loop.afterLatency(this.latency, request);
-    } else this.transmitWithChecks(from, to, request);
+    if (this.isSimple === false || network.rules.length > 0) return false;
+    network.sent++;
+    this.loop.afterLatency(this.latency, request);
+    return true;
   }
 
-  private transmitWithChecks(from: NodeId, to: NodeId, request: Request): void {
+  /** Sends a request or its reply. */
+  transmit(from: NodeId, to: NodeId, request: Request): void {
     if (
       from === to ||
       request.extras?.isTraced === true ||

@@ -26,6 +26,7 @@ export class Wheel {
   /** A bit for each bucket that has events. */
   private readonly occupied = new Int32Array(BUCKETS / 32);
   private size = 0;
+  private firstBucket = 0;
 
   /** Adds an event whose `seq` is the highest so far, `delay` before it is due. Returns false if it does not fit. */
   add(event: Event, delay: Duration): boolean {
@@ -51,6 +52,7 @@ export class Wheel {
     if (at < this.at) {
       this.first = event;
       this.at = at;
+      this.firstBucket = bucket;
     }
     return true;
   }
@@ -58,7 +60,7 @@ export class Wheel {
   /** Removes the first event. */
   shift(): Event {
     const event = this.first!;
-    const bucket = (this.at * this.perNs) & MASK;
+    const bucket = this.firstBucket;
     let { next } = event;
     this.buckets[bucket] = next;
     this.size--;
@@ -79,7 +81,8 @@ export class Wheel {
       word = (word + 1) & (MASK >> 5);
       bits = occupied[word]!;
     }
-    return this.buckets[(word << 5) | (31 - Math.clz32(bits & (0 - bits)))]!;
+    this.firstBucket = (word << 5) | (31 - Math.clz32(bits & (0 - bits)));
+    return this.buckets[this.firstBucket]!;
   }
 
   /** Removes all events, in their order. */

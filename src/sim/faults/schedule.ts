@@ -119,7 +119,8 @@ export function scheduleFaults(world: World, faults: readonly Fault[]): FaultPla
     records: (runEnd, all = faults) =>
       mapped(placesOf(all), ([i, k]) => recordOf(world, plannedAt(i, k), runEnd)),
     activeSince(from) {
-      for (const { active, endedAt = Infinity } of begun) {
+      for (let i = 0; i < begun.length; i++) {
+        const { active, endedAt = Infinity } = begun[i]!;
         const period = active!.period?.();
         if (active!.period === undefined ? endedAt >= from : period && (period.to ?? Infinity) >= from)
           return true;
