@@ -27,6 +27,7 @@ import { withinAssumptions } from './assumed.js';
 import { clusterOf, drawSpan, generateFaults, generateScheduledFaults, withText } from './generate/faults.js';
 import { longRunOf } from './generate/longer.js';
 import { generateNetwork, usualNetwork } from './generate/network.js';
+import { inSizeOf } from './generate/smaller.js';
 import { withTwins } from './generate/twins.js';
 import { generateVariant, type Readable } from './generate/values.js';
 import {
@@ -124,9 +125,10 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
   const runsPrograms = hasPrograms(variant);
   const ofPrograms = (share: keyof typeof OF_PROGRAMS) =>
     runsPrograms && chance(choose(share), OF_PROGRAMS[share]);
-  const isLong = chance(choose('long'), LONG) && probeResults !== undefined && mayBeLonger(variant, hunting);
+  const isResized = probeResults !== undefined && mayBeResized(variant, hunting);
+  const sized = isResized ? inSizeOf(seed, variant, models, hunting, probeResults) : variant;
   const { base, observed, assumed } = baseOf(
-    isLong ? longRunOf(variant, models, probeResults) : variant,
+    isResized && chance(choose('long'), LONG) ? longRunOf(sized, models, probeResults) : sized,
     models,
     hunting,
     probeResults,
@@ -208,8 +210,8 @@ const baseOf = cached(
   },
 );
 
-/** Whether a run may be lengthened by slowing its clients. This is ruled out if the file depends on their rate. */
-const mayBeLonger = ({ expect }: Scenario, { workload, progress, vary }: Hunting): boolean =>
+/** Whether a run may get another length and another rate. This is ruled out if the file depends on them. */
+const mayBeResized = ({ expect }: Scenario, { workload, progress, vary }: Hunting): boolean =>
   workload &&
   progress === undefined &&
   !expect.some(({ kind }) => kind === 'recovers') &&
