@@ -25,7 +25,7 @@ import {
   shrunkText,
   totalsText,
 } from './hunt-text.js';
-import { command, firstSentences, type ResultPage, remark, resultPage } from './overview.js';
+import { command, firstSentences, type ResultPage, remark, resultPage, stopped } from './overview.js';
 import {
   type Block,
   capped,
@@ -78,10 +78,14 @@ export function composeHunt(result: HuntResult, drawn: Drawn): ResultPage {
 /** Terminal output of `foretell hunt` and `merge`. */
 export const huntSummary = printed(composeHunt);
 
+const FOLLOWS = 'A smaller case of this failure follows.';
+
 /** Terminal output of a hunt whose failures have yet to be shrunk. `repeat` is the command that repeats the first one. */
 export const foundSummary = (repeat: string) =>
   printed((result: HuntResult, drawn) => {
-    const findings = [remark('Found', firstSentences(result.failures[0]!.explanation, 1))];
+    const findings = [
+      remark('Found', `${stopped(firstSentences(result.failures[0]!.explanation, 1))} ${FOLLOWS}`),
+    ];
     const steps = [command('Repeat', repeat)];
     return resultPage(result.scenario, { ...huntOverview(result), findings, steps }, drawn, {});
   });

@@ -126,7 +126,7 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
   const ofPrograms = (share: keyof typeof OF_PROGRAMS) =>
     runsPrograms && chance(choose(share), OF_PROGRAMS[share]);
   const isResized = probeResults !== undefined && mayBeResized(variant, hunting);
-  const sized = isResized ? inSizeOf(seed, variant, models, hunting, probeResults) : variant;
+  const sized = isResized ? inSizeOf(seed, choose('size'), variant, models, hunting, probeResults) : variant;
   const { base, observed, assumed } = baseOf(
     isResized && chance(choose('long'), LONG) ? longRunOf(sized, models, probeResults) : sized,
     models,

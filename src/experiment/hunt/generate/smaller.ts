@@ -6,49 +6,45 @@
  */
 
 import { cached } from '../../../kernel/cached.js';
-import { type Instant, MILLISECOND } from '../../../kernel/time.js';
+import { type Choose, oneOf } from '../../../kernel/choose.js';
+import { type Duration, type Instant, MILLISECOND } from '../../../kernel/time.js';
 import type { Hunting, Scenario } from '../../../scenario/scenario.js';
 import { type ClientGroup, isListener } from '../../../sim/workload/client-group.js';
 import { rateOf } from '../../run/load.js';
 import type { Models } from '../../run/simulate.js';
+import { isAboutSafety } from '../candidates/parts.js';
 import type { ProbeResults } from '../probe.js';
 import { clusterOf } from './cluster.js';
 
 /** The operations of each size. A file with no more than those of the second size is always run whole. */
 const SIZES = [500, 2000, 8000];
 const GROWTH = 4;
-/** A shortened run leaves time for this many of the longest timeout. */
+/** A shortened run leaves time for this many of one of the timeouts. */
 const TIMEOUTS_MIN = 10;
 
 /** Returns the scenario in the size of a seed. Seeds that are multiples of 4, 16 and 64 get ever larger ones, and at last the whole. */
 export function inSizeOf(
   seed: string,
-  scenario: Scenario,
-  models: Models,
-  hunting: Hunting,
-  probed: ProbeResults,
+  choose: Choose,
+  ...of: readonly [Scenario, Models, Hunting, ProbeResults]
 ): Scenario {
   const number = Number(/\d{1,9}$/.exec(seed)?.[0] ?? 1);
   const size = SIZES.findIndex((_, i) => number % GROWTH ** (i + 1) !== 0);
-  return sizesOf(scenario, models, hunting, probed)[size] ?? scenario;
+  const alike = sizesOf(...of)[size];
+  return alike === undefined ? of[0] : oneOf(choose, alike);
 }
 
+/** For each size, a scenario for each timeout. */
 const sizesOf = cached((scenario: Scenario, models: Models, hunting: Hunting, probed: ProbeResults) => {
   const { duration, clients, faults } = scenario;
   const { operations } = probed;
   if (operations <= SIZES[1]!) return [];
-  const { timeouts, healedAt, settlesFrom } = clusterOf(scenario, models, hunting, probed.groups);
-  // The time after this is needed for checks, and stays.
-  const busyUntil = Math.min(
-    healedAt ?? duration,
-    settlesFrom ?? duration,
-    ...clients.map(({ until }) => until),
-  );
-  const hasFixedTimes = faults.length > 0 || clients.some(({ from }) => from > 0);
+  const { timeouts } = clusterOf(scenario, models, hunting, probed.groups);
+  const busyUntil = Math.min(duration, ...clients.map(({ until }) => until));
+  const needsDuration = faults.length > 0 || clients.some(namesTimes) || !isAboutSafety(scenario);
   // A shorter run keeps the concurrency, and also saves the heartbeats. A lower rate does the rest.
-  return SIZES.filter((size) => size < operations).map((size): Scenario => {
-    const share = size / operations;
-    const kept = hasFixedTimes ? busyUntil : Math.max(share * busyUntil, TIMEOUTS_MIN * timeouts[0]!);
+  const smaller = (share: number, timeout: Duration): Scenario => {
+    const kept = needsDuration ? busyUntil : Math.max(share * busyUntil, TIMEOUTS_MIN * timeout);
     const cut = Math.max(0, Math.floor((busyUntil - kept) / MILLISECOND) * MILLISECOND);
     return {
       ...scenario,
@@ -56,15 +52,26 @@ const sizesOf = cached((scenario: Scenario, models: Models, hunting: Hunting, pr
       warmUp: Math.max(0, scenario.warmUp - cut),
       clients: clients.map((client) => reduced(client, share, client.until - cut)),
     };
-  });
+  };
+  return SIZES.filter((size) => size < operations).map((size) =>
+    [...new Set(timeouts)].map((timeout) => smaller(size / operations, timeout)),
+  );
 });
+
+const namesTimes = ({ from, script, arrivals }: ClientGroup): boolean =>
+  from > 0 || script !== undefined || (arrivals.kind !== 'closed' && rateOf(arrivals, 0) === undefined);
 
 /** Returns clients that send a share of their operations until an earlier instant. Only a known rate can be lowered. */
 function reduced(client: ClientGroup, share: number, until: Instant): ClientGroup {
   const { arrivals, from } = client;
-  const stated = isListener(client) ? undefined : rateOf(arrivals, (from + client.until) / 2);
+  const stated =
+    isListener(client) || client.script ? undefined : rateOf(arrivals, (from + client.until) / 2);
   const factor = (share * (client.until - from)) / (until - from);
   if (stated === undefined || factor >= 1) return { ...client, until };
   const rate = Math.max(0.1, Math.round(10 * stated * factor) / 10);
-  return { ...client, until, arrivals: { kind: arrivals.kind === 'constant' ? 'constant' : 'poisson', rate } };
+  return {
+    ...client,
+    until,
+    arrivals: { kind: arrivals.kind === 'constant' ? 'constant' : 'poisson', rate },
+  };
 }

@@ -1,0 +1,94 @@
+/** A hunt of a file with thousands of operations gives most seeds a small case. */
+import { expect, test } from 'vitest';
+import { inSizeOf } from '../../../src/experiment/hunt/generate/smaller.js';
+import { generateScenario } from '../../../src/experiment/hunt/generate.js';
+import { seedsOf } from '../../../src/experiment/run/simulate.js';
+import { chooseBy } from '../../../src/kernel/choose.js';
+import { createStreams } from '../../../src/kernel/random.js';
+import { SECOND } from '../../../src/kernel/time.js';
+import { huntingOf } from '../../../src/scenario/read/hunt.js';
+import { parsed } from '../../support/evaluated.js';
+import { models } from '../../support/small-scenario.js';
+
+/** The timeouts of the store are 20 s, 1 s, 500 ms and 50 ms. */
+function casesOf(rate = 400, rest = 'expect: [ linearizable(app) ]') {
+  const read = parsed(`duration: 50s
+nodes:
+  db: { model: replication/leaderless, count: 3 }
+clients:
+  app: { target: db, arrivals: constant(${rate}/s), operations: { read: 50%, write: 50% }, keys: uniform(20) }
+${rest}`);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  const whole = read.scenario;
+  const hunting = huntingOf(whole);
+  const probeResults = {
+    groups: [],
+    idleShare: 0.1,
+    events: 500 * rate,
+    operations: 50 * rate,
+    responses: 0,
+  };
+  const sized = (seed: string) =>
+    inSizeOf(seed, chooseBy(createStreams(seed).named('size')), whole, models, hunting, probeResults);
+  const operationsIn = (seed: string) => {
+    const { arrivals, from, until } = sized(seed).clients[0]!;
+    return ((arrivals as { rate: number }).rate * (until - from)) / SECOND;
+  };
+  const odd = seedsOf('1', 100).filter((seed) => Number(seed) % 2 === 1);
+  const smallDurations_s = [...new Set(odd.map((seed) => sized(seed).duration / SECOND))].sort(
+    (a, b) => a - b,
+  );
+  return {
+    cases: { variants: [whole], hunting, probeResults },
+    whole,
+    sized,
+    operationsIn,
+    smallDurations_s,
+  };
+}
+
+test.each(['1', '1000001', 'nightly'])(
+  'from seed %s, each size is four times as rare as the last',
+  (first) => {
+    const sizes = seedsOf(first, 64).map(casesOf().operationsIn);
+    const countOf = (size: number) => sizes.filter((each) => Math.abs(each / size - 1) < 0.05).length;
+    expect([500, 2000, 8000, 20_000].map(countOf)).toEqual([48, 12, 3, 1]);
+    expect(sizes[0]).toBeLessThan(525);
+  },
+);
+
+test('a file with up to 2,000 operations is always run whole', () => {
+  const { whole, sized } = casesOf(40);
+  expect(sized('1')).toBe(whole);
+});
+
+test('a small case is shorter, but leaves time for ten of one of the timeouts', () => {
+  expect(casesOf().smallDurations_s).toEqual([1.25, 5, 10, 50]);
+});
+
+test('a file with faults keeps its duration, and gets a lower rate', () => {
+  const { smallDurations_s, operationsIn } = casesOf(400, 'faults: [ { at: 40s, for: 5s, crash: db/1 } ]');
+  expect(smallDurations_s).toEqual([50]);
+  expect(operationsIn('1')).toBe(500);
+});
+
+test('a file keeps its duration if an expectation waits for something', () => {
+  expect(casesOf(400, 'expect: [ progress(app) within 20s ]').smallDurations_s).toEqual([50]);
+});
+
+test('a generated case has the size of its seed', () => {
+  const { cases } = casesOf();
+  const operationsMaxIn = (seed: string) => generateScenario(cases, models, seed).clients[0]!.maxOperations;
+  expect(operationsMaxIn('1')).toBeLessThanOrEqual(525);
+  expect(operationsMaxIn('64')).toBeGreaterThan(19_000);
+});
+
+test('a hunt that may not vary the workload runs the whole file', () => {
+  const { cases, whole } = casesOf();
+  const { clients, duration } = generateScenario(
+    { ...cases, hunting: { ...cases.hunting, workload: false } },
+    models,
+    '1',
+  );
+  expect([clients, duration]).toEqual([whole.clients, whole.duration]);
+});
