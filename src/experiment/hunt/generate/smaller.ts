@@ -18,7 +18,8 @@ import { clusterOf } from './cluster.js';
 
 /** The operations of each size. A file with no more than those of the second size is always run whole. */
 const SIZES = [500, 2000, 8000];
-const GROWTH = 4;
+/** A seed that is a multiple of this number gets a larger size. */
+const RARITIES = [4, 16, 64];
 /** A shortened run leaves time for this many of one of the timeouts. */
 const TIMEOUTS_MIN = 10;
 
@@ -29,7 +30,7 @@ export function inSizeOf(
   ...of: readonly [Scenario, Models, Hunting, ProbeResults]
 ): Scenario {
   const number = Number(/\d{1,9}$/.exec(seed)?.[0] ?? 1);
-  const size = SIZES.findIndex((_, i) => number % GROWTH ** (i + 1) !== 0);
+  const size = RARITIES.findIndex((each) => number % each !== 0);
   const alike = sizesOf(...of)[size];
   return alike === undefined ? of[0] : oneOf(choose, alike);
 }
