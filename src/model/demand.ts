@@ -23,7 +23,12 @@ export type DemandNode =
   | { readonly kind: 'push'; readonly sessions: string; readonly via: string | undefined }
   | { readonly kind: 'times'; readonly times: number; readonly each: Demand }
   | { readonly kind: 'one of'; readonly ways: readonly Way[] }
-  | { readonly kind: 'together'; readonly branches: readonly Demand[]; readonly need: number | undefined }
+  | {
+      readonly kind: 'together';
+      readonly branches: readonly Demand[];
+      readonly need: number | undefined;
+      readonly limit?: number | undefined;
+    }
   | { readonly kind: 'later'; readonly each: Demand }
   | { readonly kind: 'job'; readonly each: Demand }
   | { readonly kind: 'on'; readonly nodes: Nodes; readonly each: Demand }
@@ -153,8 +158,16 @@ export const demand = {
   times: (times: number, each: Demand): Demand => ({ kind: 'times', times, each }),
   /** Takes one of several branches. If the shares add up to less than 1, the remaining requests take none. */
   oneOf: (ways: readonly Way[]): Demand => ({ kind: 'one of', ways }),
-  /** Runs branches in parallel, and waits for `need` of them, by default all. A `need` below 1 is a share. */
-  together: (branches: readonly Demand[], need?: number): Demand => ({ kind: 'together', branches, need }),
+  /**
+   * Runs branches in parallel, and waits for `need` of them, by default all. A `need` below 1 is a share. With a `limit`,
+   * only so many run at a time, and the time is that of all branches.
+   */
+  together: (branches: readonly Demand[], need?: number, limit?: number): Demand => ({
+    kind: 'together',
+    branches,
+    need,
+    limit,
+  }),
   /** Work that the request causes but neither waits for nor depends on, as behind a queue. */
   later: (each: Demand): Demand => ({ kind: 'later', each }),
   /** Work that a node starts by itself, and that is billed as a request, such as a scheduled run. */

@@ -78,6 +78,8 @@ export type Wait =
       readonly kind: 'together';
       readonly work: readonly Process<CallResult>[];
       readonly need: number | undefined;
+      /** The most processes that run at a time. The others begin in order, each when one has ended. */
+      readonly limit?: number | undefined;
     }
   /** Joins a batch. Resumes with its outcome, or with `undefined` if the request's deadline passes before it begins. */
   | { readonly kind: 'batch'; readonly batching: Batching; readonly request: Request }

@@ -39,6 +39,7 @@ export const stepsOf = (
             (steps as unknown[]).length > 0 ? steps : [{ kind: 'respond' }],
           ),
         }),
+        of('parallel', { limit: fc.integer({ min: 1, max: 5 }), steps: fc.tuple(tie('one'), tie('one')) }),
         of('in order', inner),
         fc.tuple(fc.constantFrom('if failed', 'if no', 'if missing'), tie('all')).map(afterCall),
         of('batch', {

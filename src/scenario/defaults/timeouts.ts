@@ -143,10 +143,20 @@ function createTimeouts(scenario: Scenario, modelOf: ModelOf, isStated: IsStated
     return inTurn([...[callee, ...fallbacksOf(policy)].map(ofGroup), { work: 0, stall }]);
   }
 
+  /** The number of concurrent branches that a step stands for. */
+  function widthOf(step: Step): number {
+    const { branches, callee } = keywordOf(step);
+    return (branches && nodes.find(({ name }) => name === callee?.(step)?.group)?.count) ?? 1;
+  }
+
   function ofSteps(group: NodeGroup, steps: readonly Step[]): Allowance {
     const all = steps.map((step, i) => {
       const callee = keywordOf(step).callee?.(step)?.group;
-      const { ways, times = 1 } = insideOf(step);
+      const {
+        ways,
+        limit,
+        times = limit === undefined ? 1 : Math.ceil(sumOf(ways.flat(), widthOf) / limit),
+      } = insideOf(step);
       const inner = longestWay(ways.map((way) => ofSteps(group, way)));
       return inTurn([
         working(sumOf(timesOf(step), withQueueing) + (isBatch(step) ? finite(step.wait) : 0)),

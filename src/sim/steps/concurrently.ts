@@ -3,15 +3,23 @@ import type { CallResult } from '../../model/message.js';
 import type { Process } from '../../model/process.js';
 import type { Execution, RunStep } from './execution.js';
 
-/** Runs branches concurrently. `need` is the number of branches that must succeed, by default all of them. */
+/**
+ * Runs branches concurrently. `need` is the number of branches that must succeed, and `limit` the number that run at a
+ * time. Both are all branches by default.
+ */
 export const concurrently =
-  (branches: readonly RunStep[], need: number | undefined): RunStep =>
+  (branches: readonly RunStep[], need: number | undefined, limit?: number): RunStep =>
   (execution) =>
-    execution.run(runBranches(execution, branches, need));
+    execution.run(runBranches(execution, branches, need, limit));
 
-function* runBranches(execution: Execution, branches: readonly RunStep[], need: number | undefined): Process {
+function* runBranches(
+  execution: Execution,
+  branches: readonly RunStep[],
+  need: number | undefined,
+  limit: number | undefined,
+): Process {
   const parts = branches.map((branch) => execution.branch(branch));
-  const results = yield* execution.ctx.together(parts, need);
+  const results = (yield { kind: 'together', work: parts, need, limit }) as readonly CallResult[];
   for (const part of parts) {
     execution.changed ||= part.changed;
     execution.degraded ||= part.degraded;

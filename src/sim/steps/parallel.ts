@@ -1,18 +1,20 @@
 /** `parallel`: runs several steps concurrently, and waits for all or for the first few that succeed. */
 
 import { wholeOf } from '../../language/arguments.js';
-import { fail, parseExpression } from '../../language/expression.js';
+import { fail, ok, parseExpression } from '../../language/expression.js';
 import type { Read } from '../../language/problem.js';
 import { parseQuantity } from '../../language/quantity.js';
 import { notation } from '../../language/quantity-format.js';
 import { demand } from '../../model/demand.js';
 import { SHARE_TOLERANCE } from '../../model/params.js';
 import { concurrently } from './concurrently.js';
-import { stepsIn } from './shared-syntax.js';
+import { readStepArguments } from './shared-syntax.js';
 import type { NestedSteps, Step, StepKeyword } from './step.js';
 
 interface Parallel {
   readonly kind: 'parallel';
+  /** The most steps that run at a time. A step without a limit lacks the field. */
+  readonly limit?: number;
   readonly steps: readonly Step[];
 }
 
@@ -25,16 +27,24 @@ interface First {
 /** How many steps must succeed: a number, or a share of them. */
 type Need = { readonly steps: number } | { readonly share: number };
 
+const LIMITED = 'parallel(limit=3)';
+const ARGUMENTS = { limit: { is: 'count', min: 1, unlimited: true } } as const;
+
 export const parallel: StepKeyword<Parallel> = {
   name: 'parallel',
   about:
-    'Executes these steps in parallel and waits for all. A nested list runs as a sequence. If any step fails, this step fails with the first failure.',
+    'Executes these steps in parallel and waits for all. A nested list runs as a sequence. If any step fails, this step fails with the first failure. With a concurrency limit, as in `parallel(limit=3): [ … ]`, each request has a worker pool of that size: the steps begin in order, each as soon as a worker is free, also after another has failed.',
   example: 'parallel: [ call stock, call prices ]',
   inside: true,
-  read(phrase) {
-    const steps = stepsIn(phrase, 'parallel: [ … ]');
-    if (steps?.length !== 0) return steps && { kind: 'parallel', steps };
-    phrase.context.report(phrase.inside, phrase.path, {
+  hasOptionalArguments: true,
+  read({ text, inside, path, steps: readSteps, context }) {
+    const stated = text((args) =>
+      args === '' ? ok({ limit: Infinity }) : readStepArguments(args, ARGUMENTS, LIMITED),
+    );
+    const steps = readSteps(inside, path);
+    if (stated === undefined || steps === undefined) return undefined;
+    if (steps.length > 0) return { kind: 'parallel', steps, ...(stated.limit < Infinity && stated) };
+    context.report(inside, path, {
       expected: 'at least one step',
       received: 'an empty list',
       hint: `write ${parallel.example}`,
@@ -42,10 +52,20 @@ export const parallel: StepKeyword<Parallel> = {
     return undefined;
   },
   contains: concurrentIn,
-  print: ({ steps }, inner) => ({ inside: inner(steps) }),
-  demand: ({ steps }, at) => demand.together(steps.map((step) => at.of([step]))),
-  compile: ({ steps }, node) => concurrently(node.branches(steps), undefined),
+  print: ({ steps, limit }, inner) => ({ ...(limit && { args: `(limit=${limit})` }), inside: inner(steps) }),
+  demand: ({ steps, limit }, at) =>
+    demand.together(
+      steps.map((step) => at.of([step])),
+      undefined,
+      limit,
+    ),
+  compile: ({ steps, limit }, node) => concurrently(node.branches(steps), undefined, limit),
   withParts: (step, other) => ({ ...step, steps: other.steps(step.steps) }),
+  simpler({ kind, steps, limit }) {
+    if (limit === undefined) return [];
+    const fewer = steps.length > 1 ? steps.map((_, i) => steps.toSpliced(i, 1)) : [];
+    return [{ kind, steps }, ...fewer.map((rest) => ({ kind, steps: rest, limit }))];
+  },
 };
 
 export const first: StepKeyword<First> = {
@@ -86,8 +106,8 @@ export const first: StepKeyword<First> = {
   },
 };
 
-function concurrentIn({ steps }: { readonly steps: readonly Step[] }): NestedSteps {
-  return { how: 'at once', ways: steps.map((step) => [step]) };
+function concurrentIn({ steps, limit }: Omit<Parallel, 'kind'>): NestedSteps {
+  return { how: 'at once', ways: steps.map((step) => [step]), limit };
 }
 
 const countOf = (need: Need, all: number): number =>

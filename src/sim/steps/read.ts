@@ -103,10 +103,10 @@ function readStep(context: ParseContext, node: Node, path: string, groups: Group
 }
 
 /** A keyword is followed by a space, or by a parenthesis if its arguments are written as in a function call. */
-const beginsWith = (written: string, { name, example }: AnyStep): boolean =>
+const beginsWith = (written: string, { name, example, hasOptionalArguments }: AnyStep): boolean =>
   written === name ||
   written.startsWith(`${name} `) ||
-  [written, example].every((text) => text.startsWith(`${name}(`));
+  (written.startsWith(`${name}(`) && (hasOptionalArguments ?? example.startsWith(`${name}(`)));
 
 function sizeOf(steps: readonly Step[], groups: Groups): number | undefined {
   const sizes = steps.map((step) => {

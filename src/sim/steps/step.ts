@@ -38,6 +38,8 @@ export interface NestedSteps {
   readonly ways: readonly (readonly Step[])[];
   /** For `again`, the number of repetitions. */
   readonly times?: number;
+  /** For `at once`, the most branches that run at a time. */
+  readonly limit?: number | undefined;
 }
 
 export interface StepKeyword<S extends Step> extends Keyword {
@@ -45,6 +47,8 @@ export interface StepKeyword<S extends Step> extends Keyword {
   readonly name: S['kind'];
   /** Whether it takes nested steps, after a colon. */
   readonly inside: boolean;
+  /** Set if arguments in parentheses may follow the name, although `example` has none. */
+  readonly hasOptionalArguments?: true;
   /** Parses the step; `undefined` after an error, which is reported. */
   read(phrase: Phrase): S | undefined;
   /** The callee, if the step itself calls one. */
@@ -80,6 +84,8 @@ export interface StepKeyword<S extends Step> extends Keyword {
    * Returns a copy of the step with its parts replaced. Hunts use it to shrink steps. Omitted for steps without parts.
    */
   withParts?(step: S, other: OtherParts): S;
+  /** Simpler forms of the step that `withParts` cannot make. Hunts use them to shrink steps. */
+  simpler?(step: S): readonly S[];
 }
 
 /** The work that reaches a step. */

@@ -171,7 +171,7 @@ export class Processes implements NodeProcesses {
         this.makeCalls(running, wait.calls, wait.need);
         return;
       case 'together':
-        this.together(running, wait.work, wait.need);
+        this.together(running, wait.work, wait.need, wait.limit);
         return;
       case 'batch':
         this.batch(running, wait.batching, wait.request);
@@ -321,21 +321,35 @@ export class Processes implements NodeProcesses {
 
   // ---- several processes
 
-  private together(running: Running, work: readonly Process<CallResult>[], need: number | undefined): void {
+  private together(
+    running: Running,
+    work: readonly Process<CallResult>[],
+    need: number | undefined,
+    limit = work.length,
+  ): void {
     const { request, operation } = running;
     const canStop = running.held !== undefined || need !== undefined;
     const all: Running[] = [];
     const onResult = this.gather(running, work.length, need, () => {
       for (const one of all) this.stop(one);
     });
+    let next = limit;
+    // Waiting processes get their branch now, so that the identities of their calls do not depend on the timing.
     for (const [i, process] of work.entries()) {
       const branch = mix(running.branch, ++running.branches);
-      const ended = (result: unknown) => onResult(i, result as CallResult);
+      const ended = (result: unknown) => {
+        if (next < all.length) this.beginSoon(all[next++]!);
+        onResult(i, result as CallResult);
+      };
       const one = this.add({ process, request, operation, branch, ended, canStop });
       all.push(one);
-      this.world.later(this.node, 0, () => this.resume(one, undefined));
+      if (i < limit) this.beginSoon(one);
     }
     running.held?.inner.push(...all);
+  }
+
+  private beginSoon(running: Running): void {
+    this.world.later(this.node, 0, () => this.resume(running, undefined));
   }
 
   private batch(running: Running, batching: Batching, request: Request): void {
@@ -349,7 +363,7 @@ export class Processes implements NodeProcesses {
     return new Batcher(this.world, this.node, batching, (process, request, onEnd) => {
       const ended = onEnd as Running['ended'];
       const one = this.add({ process, request, operation: undefined, branch: 0, ended, canStop: false });
-      this.world.later(this.node, 0, () => this.resume(one, undefined));
+      this.beginSoon(one);
     });
   }
 

@@ -197,10 +197,12 @@ export const parts: Parts = [
     place: 'middle',
     build(site, next) {
       const { each, work } = sized(site, next.latency);
+      // Two workers need two rounds for three waits, so the capacity depends on their limit.
+      const waits = { 'parallel(limit=2)': Array(3).fill(`wait ${time(work / 2)}`) };
+      const operations = [waits, `call ${next.group}.write`];
+      const params = { threads: each, discipline: 'fair', idempotencyKeyTtl: '1h', operations };
       return {
-        nodes: {
-          [site.name]: serviceOf(work, next, { threads: each, discipline: 'fair', idempotencyKeyTtl: '1h' }),
-        },
+        nodes: { [site.name]: { model: 'service', params, calls: patient(next.group) } },
         latency: work + next.latency,
         resource: { group: site.name, resource: 'threads' },
       };

@@ -10,7 +10,7 @@ import { type Distribution, mean } from '../../../language/distributions/index.j
 import { weightOfDraw } from '../../../sim/faults/shrink/constants.js';
 import { readsNothing } from '../../../sim/steps/check.js';
 import type { Step } from '../../../sim/steps/index.js';
-import { insideOf } from '../../../sim/steps/keywords.js';
+import { insideOf, keywordOf } from '../../../sim/steps/keywords.js';
 import { allSteps, changed, isHollow, timesOf, withoutStep } from '../../../sim/steps/parts.js';
 
 /** Generates simpler lists of steps for an operation, starting with the largest simplification. */
@@ -28,6 +28,7 @@ function* shrinkSteps(steps: readonly Step[]): Iterable<readonly Step[]> {
 }
 
 function* shrinkInside(step: Step): Iterable<Step> {
+  yield* keywordOf(step).simpler?.(step) ?? [];
   for (const part of insideOf(step).ways)
     for (const shrunk of shrinkSteps(part)) {
       const next = changed(step, { steps: (each) => (each === part ? shrunk : each) });
@@ -46,7 +47,8 @@ function* shrinkTimes(time: Distribution): Iterable<Distribution> {
 }
 
 /**
- * The complexity of steps as three counts: all steps including nested ones, random times, and digits in constant times.
+ * The complexity of steps as three counts: all steps including nested ones and their limits, random times, and digits in
+ * constant times.
  */
 export function weightOfSteps(
   steps: readonly Step[],
@@ -54,7 +56,7 @@ export function weightOfSteps(
   const all = [...allSteps(steps)];
   const times = all.flatMap(timesOf);
   return [
-    all.length,
+    sumOf(all, (step) => (insideOf(step).limit === undefined ? 1 : 2)),
     sumOf(times, weightOfDraw),
     sumOf(times, (time) => (time.kind === 'constant' ? digitsOf(time.value) : 0)),
   ];

@@ -1,5 +1,6 @@
 /** Evaluates the demand of one request: it tallies what the request uses, and returns its time without queueing. */
 
+import { makespan } from '../../../analysis/stats/makespan.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import type { Affected, Demand, DemandNode, Load } from '../../../model/demand.js';
@@ -246,7 +247,8 @@ function walkJob(node: NodeOf<'job'>, at: DemandPosition): Outcome {
 }
 
 function walkTogether(node: NodeOf<'together'>, at: DemandPosition): Outcome {
-  const parts = node.branches.map((branch) => walk(branch, at)).sort((a, b) => a.time - b.time);
+  const listed = node.branches.map((branch) => walk(branch, at));
+  const parts = listed.toSorted((a, b) => a.time - b.time);
   const { need = parts.length } = node;
   const awaited = parts.slice(0, need < 1 ? Math.ceil(need * parts.length) : need);
   if (at.times > 0 && awaited.length > 1) at.awaited.push(SLOWEST_CALL);
@@ -254,7 +256,19 @@ function walkTogether(node: NodeOf<'together'>, at: DemandPosition): Outcome {
   const needs =
     need === parts.length && (need > 1 || node.need === undefined) ? parts.flatMap((part) => part.needs) : [];
   const fetched = at.fetched && atLeast(at.fetched, Math.max(...awaited.map(meanFetched)));
-  return { ...(awaited.at(-1) ?? NOTHING), going: 1, fetched, needs: merged(needs, Math.max) };
+  const outcome = { ...(awaited.at(-1) ?? NOTHING), going: 1, fetched, needs: merged(needs, Math.max) };
+  if (node.limit === undefined) return outcome;
+  const times = listed.flatMap(({ time }, i) => Array<number>(widthOf(node.branches[i]!, at)).fill(time));
+  const time = makespan(times, node.limit);
+  const delayed = outcome.ways?.map((way) => ({ ...way, time: way.time + time - outcome.time }));
+  return { ...outcome, time, ...(delayed && { ways: delayed }) };
+}
+
+/** A branch that is only a call to every node of a group takes one worker for each node. */
+function widthOf(branch: Demand, { system }: DemandPosition): number {
+  const [only, ...others] = [branch].flat();
+  const isCall = only && others.length === 0 && 'kind' in only && only.kind === 'call';
+  return isCall && only.to === 'every' ? Math.ceil(system.member(only.group).nodes) : 1;
 }
 
 function walkBatch(node: NodeOf<'batch'>, at: DemandPosition): Outcome {
