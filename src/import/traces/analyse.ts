@@ -1,10 +1,10 @@
 /** Collects the statistics of a system from its traces. */
-import { greatest, pushTo, put } from '../../kernel/collect.js';
+import { greatest, groupedBy, pushTo, put, sumOf } from '../../kernel/collect.js';
 import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import { PAYLOADS } from '../sizes.js';
 import { endOf, type Interval, linked } from './link.js';
 import type { Site, Span, SpanStore } from './spans.js';
-import { type Edge, MISCELLANEOUS, type Operation, type Slot, System } from './system.js';
+import { type Edge, MISCELLANEOUS, type Operation, type Service, type Slot, System } from './system.js';
 import { Topics } from './topics.js';
 import {
   type Attempt,
@@ -16,6 +16,7 @@ import {
   type Visit,
   Visits,
 } from './visits.js';
+import { fanOutOf } from './worker-pool.js';
 
 /** The number of traces used to learn which servers the client spans call, and where requests enter the system. */
 const SURVEYED = 5000;
@@ -189,6 +190,9 @@ class Analysis {
     const entry = this.system.entry(operation.service);
     entry.arrivals.push(start);
     entry.mix.set(operation, (entry.mix.get(operation) ?? 0) + weight);
+    const failures = entry.failures.get(operation) ?? put(entry.failures, operation, { part: 0, count: 0 });
+    failures.count++;
+    failures.part += Number(span.outcome !== 'ok');
     if (span.outcome !== 'ok') entry.failed++;
     else if (timing !== 'none') {
       entry.latencies.push(duration);
@@ -196,11 +200,11 @@ class Analysis {
     }
     if (!isComplete) return;
     if (ofClient === undefined) {
-      this.addVisit(root);
+      this.addVisit(root, weight);
       if (span.outcome === 'ok' && span.site.kind === 'server') addSizes(operation, span);
     } else {
       this.system.spans.used += root.spans;
-      this.addCall(entry.edge, ofClient);
+      this.addCall(entry.edge, ofClient, weight);
     }
   }
 
@@ -221,7 +225,7 @@ class Analysis {
     const published = (producers[0]?.start ?? Number.NaN) < visit.start ? producers[0]!.start : visit.start;
     if (visit.span.outcome !== 'ok') subscription.failed++;
     else if (visit.timing !== 'none') subscription.done.push(endOf(visit) - published);
-    if (isComplete) this.addVisit(visit, subscription.operation);
+    if (isComplete) this.addVisit(visit, weight, subscription.operation);
     else this.system.spans.incomplete += spansIn(visit);
   }
 
@@ -270,11 +274,8 @@ class Analysis {
     return calls;
   }
 
-  private addCall(edge: Edge, { attempts, callee: operation }: Call): void {
-    edge.calls++;
-    if (attempts.length > edge.attempts)
-      Object.assign(edge, { attempts: attempts.length, isExhausted: false });
-    edge.isExhausted ||= attempts.length === edge.attempts && hasFailed(attempts.at(-1)!);
+  private addCall(edge: Edge, { attempts, callee: operation }: Call, weight: number): void {
+    addOutcome(edge, operation, attempts);
     for (const [i, attempt] of attempts.entries()) {
       const { client, callee, publisher, waited, isAsync } = attempt;
       const time = attempt.duration - waited;
@@ -302,7 +303,7 @@ class Analysis {
       // Some servers end their span without an error when the caller closes the connection.
       const isCutShort =
         isFailed && callee.span.outcome === 'ok' && Math.abs(overhead) < 2 * MILLISECOND + 0.02 * time;
-      if (!isCutShort) this.addVisit(callee);
+      if (!isCutShort) this.addVisit(callee, weight);
       else if (callee.attempts.length > 0) this.system.spans.abandoned += spansIn(callee);
       else {
         this.system.spans.used += callee.spans;
@@ -311,7 +312,7 @@ class Analysis {
     }
   }
 
-  private addVisit(visit: Visit, operation = this.operationOf(visit.span.site)): void {
+  private addVisit(visit: Visit, weight: number, operation = this.operationOf(visit.span.site)): void {
     const { span, waits, timing } = visit;
     const { service } = operation;
     const calls = this.callsOf(visit);
@@ -342,7 +343,7 @@ class Analysis {
     for (const [i, call] of calls.entries()) {
       const slot = slots[i]!;
       const last = call.attempts.at(-1)!;
-      this.addCall(service.edgeTo(call.callee.service), call);
+      this.addCall(service.edgeTo(call.callee.service), call, weight);
       slot.calls++;
       slot.time += call.duration;
       if (last.isAsync) slot.unawaited++;
@@ -358,6 +359,33 @@ class Analysis {
     // Ignore the call pattern of a failed visit, because the failure may have ended the visit early.
     if (!isFailed) addPattern(operation, slots);
     addOrder(calls.slice(0, ORDERED_MAX), slots);
+    for (const [callee, same] of groupedBy(awaited, (call) => call.callee))
+      if (same.length > 1) operation.slotOf(callee).fanOuts.push(fanOutOf(same));
+    addAttempts(service, calls, weight);
+  }
+}
+
+function addOutcome(edge: Edge, operation: Operation, attempts: readonly Attempt[]): void {
+  const isFailed = hasFailed(attempts.at(-1)!);
+  edge.calls++;
+  if (attempts.length > edge.attempts) Object.assign(edge, { attempts: attempts.length, isExhausted: false });
+  edge.isExhausted ||= attempts.length === edge.attempts && isFailed;
+  const counts =
+    edge.outcomes.get(operation) ??
+    put(edge.outcomes, operation, { calls: 0, failedCalls: 0, attempts: 0, failedAttempts: 0 });
+  counts.calls++;
+  counts.failedCalls += Number(isFailed);
+  counts.attempts += attempts.length;
+  counts.failedAttempts += attempts.length - Number(!isFailed);
+}
+
+function addAttempts(service: Service, calls: readonly Call[], weight: number): void {
+  service.requests += weight;
+  for (const [callee, same] of groupedBy(calls, (call) => call.callee.service)) {
+    const { perVisit } = service.edgeTo(callee);
+    const count = weight * sumOf(same, ({ attempts }) => attempts.length);
+    perVisit.sum += count;
+    perVisit.squares += count * count;
   }
 }
 

@@ -4,6 +4,7 @@
 import { sumOf } from '../../kernel/collect.js';
 import type { Written } from '../draft.js';
 import type { Operation, Slot } from './system.js';
+import { limitOf } from './worker-pool.js';
 
 /** A combination of calls: the number of calls in each slot, and the number of visits that made this combination. */
 interface Pattern {
@@ -76,9 +77,12 @@ function usualSteps(
 
 function repeated(slot: Slot, count: number, steps: readonly Written[]): Unit {
   if (count === 1) return { slots: [slot], steps };
-  const step = isParallel([slot], [slot])
-    ? { parallel: Array.from({ length: count }, () => asOne(steps)) }
-    : { [`repeat ${count}`]: steps };
+  const limit = limitOf(slot);
+  const keyword = limit !== undefined && limit < count ? `parallel(limit=${limit})` : 'parallel';
+  const step =
+    limit !== undefined || isParallel([slot], [slot])
+      ? { [keyword]: Array.from({ length: count }, () => asOne(steps)) }
+      : { [`repeat ${count}`]: steps };
   return { slots: [slot], steps: [step] };
 }
 

@@ -15,6 +15,8 @@ export class Service {
   readonly operations = new Map<string, Operation>();
   readonly edges = new Map<Service, Edge>();
   readonly instances = new Set<number>();
+  /** The number of requests that its visits stand for, including those that sampling left out. */
+  requests = 0;
   /** Whether requests were seen to wait for a thread. */
   hasThreads = false;
   /** Whether sizes were written for its operations. They apply only if a call names the operation. */
@@ -79,6 +81,11 @@ export class Operation {
   }
 }
 
+export interface FanOut {
+  readonly calls: number;
+  readonly workers: number;
+}
+
 /** The calls of one operation to another. */
 export class Slot {
   calls = 0;
@@ -94,6 +101,8 @@ export class Slot {
    */
   readonly before: number[] = [];
   readonly during: number[] = [];
+  /** For each visit with several of these calls, their number and how many of them ran at a time. */
+  readonly fanOuts: FanOut[] = [];
 
   constructor(
     readonly callee: Operation,
@@ -118,6 +127,13 @@ export class Edge {
    */
   isExhausted = false;
   hasPool = false;
+  /** For each called operation, the calls and their attempts, and how many of each failed. */
+  readonly outcomes = new Map<
+    Operation,
+    Record<'calls' | 'failedCalls' | 'attempts' | 'failedAttempts', number>
+  >();
+  /** The sums of the attempts of each visit of the caller, and of their squares. Visits are weighted as in `Service.requests`. */
+  readonly perVisit = { sum: 0, squares: 0 };
 }
 
 /** A queue, or a topic of a log. Like `Entry.mix`, its counts of messages include those that sampling left out. */
@@ -161,6 +177,8 @@ export interface Entry {
   readonly latencies: Duration[];
   readonly byOperation: Map<Operation, Duration[]>;
   failed: number;
+  /** The number of traced requests of each operation, and of those that failed. */
+  readonly failures: Map<Operation, { part: number; count: number }>;
 }
 
 export class System {
@@ -193,6 +211,7 @@ export class System {
       latencies: [],
       byOperation: new Map(),
       failed: 0,
+      failures: new Map(),
     });
     return this.entries.get(service) ?? put(this.entries, service, empty());
   }

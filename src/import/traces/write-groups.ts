@@ -1,8 +1,9 @@
 /** Writes the groups, the call policies, the network and the clients of a traced system. */
 import { formatCount, formatDuration, formatRatio } from '../../analysis/format.js';
 import { sumOf } from '../../kernel/collect.js';
+import { pow } from '../../kernel/math.js';
 import { type Duration, MILLISECOND } from '../../kernel/time.js';
-import { Commented, type Draft, type Written } from '../draft.js';
+import { Commented, type Draft, type Path, type Written } from '../draft.js';
 import { fitMeasured, timeText } from '../fit.js';
 import { arrivalsOf, quantileOf, weightOf } from './measurement.js';
 import { type Edge, type Entry, edgesOf, type Service, type System, servicesOf } from './system.js';
@@ -12,6 +13,9 @@ import { completionsOf, writeBroker } from './write-messaging.js';
 const REQUESTS = 10_000;
 /** The least bound on the time of a message, which includes the broker's own delays. */
 const DONE_MIN = 10 * MILLISECOND;
+/** An unknown limit of attempts is so high that at most this many more of the traced calls are expected to fail. */
+const UNSEEN_FAILURES = 0.05;
+const ATTEMPTS_MAX = 100;
 
 export function writeGroups(draft: Draft, system: System): void {
   const links: Written[] = [];
@@ -92,6 +96,7 @@ function writeGroup(draft: Draft, service: Service): void {
     need(`${name}.params.threads`, `the threads of each node of ${name}`, `--threads ${name}=N`);
   for (const [callee, edge] of edgesOf(service)) {
     draft.set(['nodes', name, 'calls', callee.name], policyOf(edge));
+    guessAttempts(draft, ['nodes', name, 'calls', callee.name], edge);
     if (edge.hasPool)
       need(
         `${name}.calls.${callee.name}.limit`,
@@ -120,8 +125,32 @@ export function timeoutOf({
   return count >= 2 && 2 * count > long.length ? { time: Number(typical.toPrecision(2)), count } : undefined;
 }
 
+/**
+ * If no call gave up, the traces show only a lower bound of the attempts. Simulated attempts fail independently, so
+ * that bound would make calls fail although the traced ones succeeded.
+ */
+function attemptsOf({ attempts: seen, isExhausted, outcomes }: Edge): number {
+  const excessWith = (attempts: number) =>
+    sumOf(
+      [...outcomes.values()],
+      (each) => each.calls * pow(each.failedAttempts / each.attempts, attempts) - each.failedCalls,
+    );
+  let attempts = seen;
+  while (!isExhausted && attempts < ATTEMPTS_MAX && excessWith(attempts) > UNSEEN_FAILURES) attempts++;
+  return attempts;
+}
+
+function guessAttempts(draft: Draft, policy: Path, edge: Edge): void {
+  if (attemptsOf(edge) > edge.attempts)
+    draft.guess(
+      [...policy, 'attempts'],
+      `No traced call needed more than ${edge.attempts} attempts. More are assumed, so that calls fail as rarely as in the traces.`,
+    );
+}
+
 function policyOf(edge: Edge): Readonly<Record<string, Written>> {
-  const { attempts, isExhausted, pauses } = edge;
+  const { isExhausted, pauses } = edge;
+  const attempts = attemptsOf(edge);
   const timeout = timeoutOf(edge);
   const [first, second] = pauses.map((each) => quantileOf(each, 0.5)) as [Duration, Duration];
   const backoff =
@@ -135,7 +164,10 @@ function policyOf(edge: Edge): Readonly<Record<string, Written>> {
       : undefined,
     attempts:
       attempts > 1
-        ? new Commented(attempts, isExhausted ? retries : `${retries}; more may be allowed`)
+        ? new Commented(
+            attempts,
+            isExhausted ? retries : `${retries}; the limit is at least ${edge.attempts}`,
+          )
         : undefined,
     backoff: first > 3 * MILLISECOND ? new Commented(backoff, 'from the median pauses') : undefined,
   };
@@ -178,6 +210,7 @@ function writeClients(
     keys: topics.size === 0 ? undefined : new Commented('uniform(1000)', 'assumed; keys select partitions'),
     history: false,
   });
+  guessAttempts(draft, ['clients', name], edge);
   const guess = (reason: string) => draft.guess(['clients', name, 'arrivals'], reason);
   if (load === undefined) guess('The traces show no rate.');
   else if (sampling === undefined)
