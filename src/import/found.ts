@@ -53,7 +53,7 @@ export interface Quantile {
 export class Found {
   readonly spans = new SpanStore();
   readonly measurements: Measurement[] = [];
-  /** Kubernetes objects, with the file of each. */
+  /** Kubernetes objects, with the file of each. The services of Compose files have the same form. */
   readonly manifests: { readonly file: string; readonly object: Json }[] = [];
   /** Parts of files that could not be read. */
   readonly problems: { readonly file: string; readonly line: number | undefined; readonly reason: string }[] =
@@ -63,6 +63,8 @@ export class Found {
   /** The sentences that say what became of the spans and rows, and the results of the import's brief run. */
   readonly account: string[] = [];
   readonly comparisons: Comparison[] = [];
+  /** The other statistics that were compared with that run, and that differ nowhere. */
+  readonly agreeing: string[] = [];
 }
 
 /** Reads one file, item by item. An exception in `add` is reported with the line, and reading goes on. */

@@ -7,7 +7,8 @@ import type { Found } from './found.js';
 import { applyLoadTests } from './load-tests/apply.js';
 import { applyManifests } from './manifests.js';
 import { assumePolicies } from './policies.js';
-import { type MeanOf, reconcile } from './reconcile.js';
+import { reconcile } from './reconcile.js';
+import type { Simulation } from './simulation.js';
 import { accountOf, hasWork, warningsAbout } from './traces/accounting.js';
 import { analyse } from './traces/analyse.js';
 import { writeGroups } from './traces/write-groups.js';
@@ -29,7 +30,7 @@ export type ImportOptions = { readonly [K in keyof typeof STATED]?: readonly str
   /** The share of the requests that were traced. */
   readonly sampling?: number | undefined;
   /** Simulates a scenario briefly. Returns `undefined` if it is invalid. */
-  readonly simulate?: (text: string) => MeanOf | undefined;
+  readonly simulate?: (text: string) => Simulation | undefined;
 };
 
 /**

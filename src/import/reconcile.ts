@@ -5,37 +5,40 @@
  * The steps then use the right amount of resources, but their latency is too short.
  */
 import { formatDuration } from '../analysis/format.js';
-import { mean } from '../analysis/stats/interval.js';
-import { sumOf } from '../kernel/collect.js';
+import type { Counts } from '../analysis/stats/share-interval.js';
+import { groupedBy, sumOf } from '../kernel/collect.js';
 import { listed } from '../kernel/text.js';
-import { type Duration, MILLISECOND } from '../kernel/time.js';
+import type { Duration } from '../kernel/time.js';
+import {
+  type Checked,
+  checksOf,
+  LARGE,
+  leastFor,
+  type Observed,
+  QUANTILES,
+  SMALL,
+  STANDARD_ERRORS,
+} from './differences.js';
 import type { Draft, Path } from './draft.js';
-import type { Comparison, Found, Measurement } from './found.js';
+import type { Found, Measurement } from './found.js';
 import { autoscalersIn } from './policies.js';
+import type { Simulation, Subject } from './simulation.js';
+import { quantileOf } from './traces/measurement.js';
 import type { Operation, System } from './traces/system.js';
 import { completionsOf } from './traces/write-messaging.js';
 import { firstStepOf, writeSteps } from './traces/write-steps.js';
 
-/** The requests that enter at a node group (by default of all operations), or the measure `done` of a node group. */
-type Subject = { readonly target: string; readonly operation?: string } | { readonly done: string };
-
-/** Returns the simulated mean latency, or `undefined` if nothing succeeded. */
-export type MeanOf = (subject: Subject) => Duration | undefined;
-
 /** Runs the draft without the values at these paths. Returns `undefined` if the scenario is invalid. */
-type Simulate = (omitted?: readonly Path[]) => MeanOf | undefined;
+type Simulate = (omitted?: readonly Path[]) => Simulation | undefined;
 
-interface Measured extends Omit<Comparison, 'simulated'> {
-  readonly subject: Subject;
+interface Measured extends Observed {
+  /** The mean latency. It is `NaN` if it is not known. */
+  readonly measured: Duration;
   readonly standardError: Duration;
-  /** The traced operation that does the work. */
-  readonly operation: Operation | undefined;
 }
 
 /** With `TRACES_MIN` traces, a relative difference above `SMALL` is reported. With fewer, it must be above `LARGE`. */
 const TRACES_MIN = 100;
-const SMALL = 0.08;
-const LARGE = 0.25;
 /** No wait step is added if more than this share of the latency was spent in queues, which the import leaves out. */
 const WAITING_MAX = 0.02;
 
@@ -50,13 +53,14 @@ export function reconcile(
   loadTest: Measurement | undefined,
   simulate: Simulate,
 ): void {
-  const all = [...measuredIn(system), ...(loadTest === undefined ? [] : ofLoadTest(draft, loadTest))];
-  const first = all.length === 0 ? undefined : simulate();
+  const observed = [...measuredIn(system), ...(loadTest === undefined ? [] : ofLoadTest(draft, loadTest))];
+  const all = observed.filter(({ measured }) => !Number.isNaN(measured));
+  const first = observed.length === 0 ? undefined : simulate();
   if (first === undefined) return;
   const hasQueued = system.waited > WAITING_MAX * sumOf(all, ({ samples, measured }) => samples * measured);
   const padded = all.filter((each) => {
     const { subject, operation, samples, measured } = each;
-    const simulated = first(subject) ?? Infinity;
+    const simulated = first.of(subject)?.mean ?? Infinity;
     if (hasQueued || samples < TRACES_MIN || operation === undefined || operation.service.broker)
       return false;
     if ('done' in subject || simulated > measured || !differs(each, simulated, SMALL)) return false;
@@ -68,9 +72,9 @@ export function reconcile(
   const runWithout = withoutAutoscalers(draft, simulate);
   for (const each of all) {
     const { name, samples, measured, subject, operation } = each;
-    found.comparisons.push({ name, samples, measured, simulated: last(subject) });
+    found.comparisons.push({ name, samples, measured, simulated: last.of(subject)?.mean });
     const isPrecise = samples >= TRACES_MIN && !hasQueued && !('done' in subject) && operation !== undefined;
-    const simulated = (padded.includes(each) ? first : last)(subject);
+    const simulated = (padded.includes(each) ? first : last).of(subject)?.mean;
     const share = isPrecise ? SMALL : LARGE;
     if (!differs(each, simulated, share)) continue;
     const difference = `The imported scenario gives ${name} a mean latency of ${formatDuration(simulated!)}, but ${formatDuration(measured)} was measured.`;
@@ -82,13 +86,25 @@ export function reconcile(
     else if (operation !== undefined && !operation.service.broker)
       draft.guessFirst(firstStepOf(operation), warning);
   }
+  report(checksOf(observed, system, last), draft, found);
 }
 
-type RunWithout = (autoscalers: readonly string[]) => MeanOf | undefined;
+/** A difference is a warning, and makes the steps of its operation a guess. */
+function report(checks: readonly Checked[], draft: Draft, found: Found): void {
+  for (const { operation, difference } of checks) {
+    if (difference === undefined) continue;
+    found.warnings.push(difference);
+    if (operation !== undefined && !operation.service.broker) draft.guess(firstStepOf(operation), difference);
+  }
+  for (const [statistic, same] of groupedBy(checks, (each) => each.statistic))
+    if (same.every(({ difference }) => difference === undefined)) found.agreeing.push(statistic);
+}
+
+type RunWithout = (autoscalers: readonly string[]) => Simulation | undefined;
 
 /** Each set of autoscalers is tried once. A group of fixed size may have no `lifecycle`. */
 function withoutAutoscalers(draft: Draft, simulate: Simulate): RunWithout {
-  const runs = new Map<string, MeanOf | undefined>();
+  const runs = new Map<string, Simulation | undefined>();
   const pathsOf = (name: string) => [
     ['nodes', name],
     ['nodes', String(draft.get(['nodes', name, 'params', 'group'])), 'lifecycle'],
@@ -102,7 +118,7 @@ function withoutAutoscalers(draft: Draft, simulate: Simulate): RunWithout {
 /** Finds one autoscaler, or else all of them, without which a rerun has the measured latency. */
 function autoscalersBehind(each: Measured, share: number, draft: Draft, runWithout: RunWithout) {
   const all = autoscalersIn(draft);
-  const meanWithout = (groups: readonly string[]) => runWithout(groups)?.(each.subject);
+  const meanWithout = (groups: readonly string[]) => runWithout(groups)?.of(each.subject)?.mean;
   const agrees = (groups: readonly string[]) =>
     meanWithout(groups) !== undefined && !differs(each, meanWithout(groups), share);
   if (all.length === 0 || !agrees(all)) return undefined;
@@ -122,15 +138,29 @@ function remarkOn(isPadded: boolean, lacksQueueing: boolean): string {
 }
 
 function measuredIn(system: System): readonly Measured[] {
-  const of = (name: string, subject: Subject, operation: Operation, times: readonly Duration[]): Measured => {
-    const measured = mean(times);
-    const standardError =
-      Math.sqrt(sumOf(times, (time) => (time - measured) * (time - measured))) / times.length;
-    return { name, subject, operation, samples: times.length, measured, standardError };
+  const of = (
+    name: string,
+    subject: Subject,
+    operation: Operation,
+    times: readonly Duration[],
+    failures?: Counts,
+  ): Measured => {
+    const samples = times.length;
+    const measured = sumOf(times) / samples;
+    const standardError = Math.sqrt(sumOf(times, (time) => (time - measured) * (time - measured))) / samples;
+    const quantiles =
+      samples === 0 ? [] : QUANTILES.map((q) => ({ quantile: q, value: quantileOf(times, q) }));
+    return { name, subject, operation, samples, measured, standardError, quantiles, failures };
   };
-  const requests = [...system.entries].flatMap(([{ name: target }, { byOperation }]) =>
-    Array.from(byOperation, ([operation, times]) =>
-      of(`${target}.${operation.name}`, { target, operation: operation.name }, operation, times),
+  const requests = [...system.entries].flatMap(([{ name: target }, { byOperation, failures }]) =>
+    Array.from(failures, ([operation, counts]) =>
+      of(
+        `${target}.${operation.name}`,
+        { target, operation: operation.name },
+        operation,
+        byOperation.get(operation) ?? [],
+        counts,
+      ),
     ),
   );
   const messages = completionsOf(system).map(({ group, operations, times }) =>
@@ -140,12 +170,21 @@ function measuredIn(system: System): readonly Measured[] {
 }
 
 /** A load test can be compared only if it is clear where its requests enter. */
-function ofLoadTest(draft: Draft, { mean: measured, requests, tool }: Measurement): readonly Measured[] {
+function ofLoadTest(
+  draft: Draft,
+  { mean, requests, failed, quantiles, tool }: Measurement,
+): readonly Measured[] {
   const [clients, ...others] = draft.keys(['clients']);
-  if (measured === undefined || clients === undefined || others.length > 0) return [];
+  if (clients === undefined || others.length > 0) return [];
   const target = String(draft.get(['clients', clients, 'target']));
-  const name = `${target} (${tool})`;
-  return [{ name, subject: { target }, operation: undefined, samples: requests, measured, standardError: 0 }];
+  const failures = failed === undefined ? undefined : { part: failed, count: requests };
+  const observed = {
+    name: `${target} (${tool})`,
+    subject: { target },
+    operation: undefined,
+    samples: requests,
+  };
+  return [{ ...observed, quantiles, failures, measured: mean ?? Number.NaN, standardError: 0 }];
 }
 
 function differs(
@@ -153,10 +192,9 @@ function differs(
   simulated: Duration | undefined,
   share: number,
 ) {
-  // The delays of a simulated broker are not fitted to the traces.
-  const least = 'done' in subject ? 2 * MILLISECOND : 0.1 * MILLISECOND;
   return (
     simulated !== undefined &&
-    Math.abs(measured - simulated) > Math.max(share * measured, 4 * standardError, least)
+    Math.abs(measured - simulated) >
+      Math.max(share * measured, STANDARD_ERRORS * standardError, leastFor(subject))
   );
 }

@@ -13,6 +13,7 @@ import {
   type Sketch,
   simulate,
   times,
+  withMeans,
 } from './imported.js';
 
 const NONE = Number.NaN;
@@ -105,7 +106,7 @@ test('each trace has its own sampling rate', () => {
 
 test('a large difference in a few traces is a warning and a guess, and a small one is not', () => {
   const traces = asOtlp(times(30, () => request(10)));
-  const [near, far] = [9e6, 5e6].map((mean) => imported(traces, { simulate: () => () => mean }));
+  const [near, far] = [9e6, 5e6].map((mean) => imported(traces, { simulate: withMeans(() => mean) }));
   expect([near!.found.warnings.length, far!.found.warnings.length]).toEqual([0, 1]);
   expect(far!.guessed).toEqual(['nodes.web.params.operations.0', ...near!.guessed]);
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { unknownNotes } from '../../src/experiment/explain/uncertainty/notes.js';
 import { draftOf, type ImportOptions } from '../../src/import/import.js';
-import { asOtlp, foundIn, imported, type Sketch, simulate, times } from './imported.js';
+import { asOtlp, foundIn, imported, type Sketch, simulate, times, withMeans } from './imported.js';
 
 const tags = { 'messaging.system': 'kafka', 'messaging.destination.name': 'scans' };
 const consume: Sketch = { service: 'tracker', kind: 'consumer', name: 'process', at: 6, ms: 64, tags };
@@ -35,7 +35,7 @@ function firstGuessWith(simulation: NonNullable<ImportOptions['simulate']>): str
 
 test('an autoscaler is blamed for a latency only if a rerun without it has the measured latency', () => {
   expect(firstGuessWith(simulate)).toBe('nodes.tracker-autoscaler.params');
-  const alwaysSlow = firstGuessWith(() => (subject) => ('done' in subject ? 14e9 : 13e6));
+  const alwaysSlow = firstGuessWith(withMeans((subject) => ('done' in subject ? 14e9 : 13e6)));
   expect(alwaysSlow).toBe('nodes.tracker.params.operations.0');
 });
 

@@ -1,9 +1,10 @@
 /** Imports texts as files, and builds small traces. */
 import { parse } from 'yaml';
-import { meanLatencies } from '../../src/experiment/search/calibrate/mean-latencies.js';
+import { briefRun } from '../../src/experiment/search/calibrate/brief-run.js';
 import { Found } from '../../src/import/found.js';
 import { draftOf, type ImportOptions } from '../../src/import/import.js';
 import { FileReader } from '../../src/import/read-file.js';
+import type { Simulation, Subject } from '../../src/import/simulation.js';
 import { parsed } from '../support/evaluated.js';
 import { models } from '../support/small-scenario.js';
 
@@ -202,5 +203,11 @@ export const FORMATS = [
 /** The option `simulate` that the command passes. */
 export function simulate(text: string) {
   const read = parsed(text);
-  return read.ok ? meanLatencies(read.scenario, models) : undefined;
+  return read.ok ? briefRun(read.scenario, models) : undefined;
 }
+
+/** A value of the option `simulate` whose runs give only mean latencies. */
+export const withMeans = (meanOf: (subject: Subject) => number) => (): Simulation => ({
+  of: (subject) => ({ mean: meanOf(subject), succeeded: 0, quantile: () => Number.NaN, failures: undefined }),
+  calls: () => ({ attempts: 0, requests: 0 }),
+});

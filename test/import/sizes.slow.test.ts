@@ -28,7 +28,9 @@ function delayAt(group: string, { tree }: ReturnType<typeof imported>): number {
   const clients = { users: { ...tree.clients.users, arrivals: 'constant(1/s)' } };
   const [limited, free] = ['10MB/s', '1000GB/s'].map((bandwidth) => {
     const nodes = { ...tree.nodes, [group]: { ...tree.nodes[group], bandwidth } };
-    return simulate(JSON.stringify({ ...tree, nodes, clients, duration: '3s', warmUp: '0s' }))!({ target })!;
+    return simulate(JSON.stringify({ ...tree, nodes, clients, duration: '3s', warmUp: '0s' }))!.of({
+      target,
+    })!.mean!;
   });
   return Math.round((limited! - free!) / 1e6);
 }

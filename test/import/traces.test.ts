@@ -1,6 +1,16 @@
 /** The import finds the structure and the times of small traces whose content is known. */
 import { expect, test } from 'vitest';
-import { asJaeger, asOtlp, asZipkin, FORMATS, foundIn, imported, type Sketch, times } from './imported.js';
+import {
+  asJaeger,
+  asOtlp,
+  asZipkin,
+  FORMATS,
+  foundIn,
+  imported,
+  type Sketch,
+  times,
+  withMeans,
+} from './imported.js';
 
 /** A call from `api` whose server span begins 1 ms after its client span, on a clock that is ahead by `skew`. */
 const call = (service: string, at: number, ms: number, more: Partial<Sketch> = {}, skew = 0): Sketch => ({
@@ -86,7 +96,7 @@ test('a retry is a policy, and a span that a timeout cut short is not a sample',
     i % 10 === 0 ? request(83, [timedOut, call('pay', 71, 10)]) : request(13, [call('pay', 1, 10)]),
   );
   const { tree, stepsOf, text } = imported(asOtlp(traces));
-  expect(tree.nodes.api.calls.pay).toEqual({ timeout: '50ms', attempts: 2, backoff: 'constant(20ms)' });
+  expect(tree.nodes.api.calls.pay).toEqual({ timeout: '50ms', attempts: 3, backoff: 'constant(20ms)' });
   expect(stepsOf('api')).toEqual(['compute 1ms', 'call pay']);
   expect(text).toMatch(/mean 10\.0 ms.* 4 more cut short/);
 });
@@ -156,7 +166,7 @@ test('a recursive call becomes a wait', () => {
 test('latency that the steps do not explain becomes a wait, and too much latency a warning', () => {
   const traces = asOtlp(times(100, () => request(10, [])));
   const [low, right, high] = [7e6, 9.5e6, 13e6].map((mean) =>
-    imported(traces, { simulate: () => () => mean }),
+    imported(traces, { simulate: withMeans(() => mean) }),
   );
   expect([low, right, high].map((each) => each!.stepsOf('api'))).toEqual([
     ['compute 10ms', 'wait 3ms'],

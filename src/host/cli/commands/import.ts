@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { builtinModels } from '../../../../models/index.js';
 import { formatCount, formatDuration } from '../../../analysis/format.js';
-import { meanLatencies } from '../../../experiment/search/calibrate/mean-latencies.js';
+import { briefRun } from '../../../experiment/search/calibrate/brief-run.js';
 import type { Comparison } from '../../../import/found.js';
 import { draftOf, type ImportOptions } from '../../../import/import.js';
 import { groupedBy } from '../../../kernel/collect.js';
@@ -43,7 +43,7 @@ export async function importFiles(
   const parse = (text: string) => parseScenario(text, { file, models, readFile: () => undefined });
   const simulate = (text: string) => {
     const read = parse(text);
-    return read.ok ? meanLatencies(read.scenario, models) : undefined;
+    return read.ok ? briefRun(read.scenario, models) : undefined;
   };
   const draft = draftOf(found, { ...options, simulate, name: basename(file).replace(/\.ya?ml$/, '') });
   const groups = draft.keys(['nodes']);
@@ -53,9 +53,11 @@ export async function importFiles(
   }
   const text = draft.text();
   const read = parse(text);
-  writeFile(file, text);
   if (!read.ok)
-    throw new UsageError(`wrote ${file}, but it needs a correction:\n${formatProblems(read.problems, text)}`);
+    throw new UsageError(
+      `${file} was not written, because the scenario would be invalid:\n${formatProblems(read.problems, text)}`,
+    );
+  writeFile(file, text);
   const width = Math.max(...Array.from(draft.unknown.values(), ({ option }) => option.length));
   const unknown = Array.from(
     draft.unknown.values(),
@@ -66,6 +68,9 @@ export async function importFiles(
     linesOf(found.account, '', Infinity),
     linesOf(found.warnings, 'Warning: ', Infinity),
     comparisonText(found.comparisons),
+    found.agreeing.length === 0
+      ? ''
+      : `\nNo significant difference was found in the ${listed(found.agreeing, Infinity, 'or')}.\n`,
     draft.guesses.size === 0
       ? ''
       : '\nThese values are guesses. Later answers say so until you replace them:\n',
@@ -100,9 +105,11 @@ function comparisonText(comparisons: readonly Comparison[]): string {
       simulated === undefined ? 'none' : formatDuration(simulated),
     ]),
   ];
-  const width = Math.max(...rows.map(([name]) => name!.length));
+  const widthOf = (column: number) => Math.max(...rows.map((row) => row[column]!.length));
   const lines = rows.map(
-    ([name, ...numbers]) => name!.padEnd(width) + numbers.map((each) => each.padStart(11)).join(''),
+    ([name, ...numbers]) =>
+      name!.padEnd(widthOf(0)) +
+      numbers.map((each, i) => each.padStart(Math.max(11, widthOf(i + 1) + 2))).join(''),
   );
   return `\n${linesOf(lines, '  ', Infinity)}`;
 }
