@@ -168,6 +168,26 @@ test.each([
   expect(foundIn(text)).toMatchObject({ problems: [], measurements: [{ requests: 1000, mean: 1.4e9 }] });
 });
 
+test.each(['envoy_http_downstream_rq_time', 'envoy_cluster_upstream_rq_time'])(
+  '%s is in milliseconds, and is chosen over the lifetimes of connections',
+  (name) => {
+    const text =
+      histogram('envoy_http_downstream_cx_length_ms', 9e6, undefined, 2000) + histogram(name, 19_000);
+    expect(foundIn(text).measurements).toMatchObject([{ requests: 1000, mean: 19e6 }]);
+  },
+);
+
+test('a likelier histogram without a unit is named', () => {
+  const { warnings } = foundIn(histogram('gc_pause_seconds', 1) + histogram('http_request_duration', 1));
+  expect(warnings).toContainEqual(expect.stringContaining('http_request_duration is more likely'));
+});
+
+test('billions of requests give a valid scenario', () => {
+  expect(imported(histogram('http_request_duration_seconds', 1e8, undefined, 2e9)).text).toContain(
+    'n=2000000000',
+  );
+});
+
 test('a scrape gives only the sizes that belong to its latency histogram', () => {
   const text =
     histogram('http_request_duration_seconds', 1) +

@@ -1,7 +1,7 @@
 /** Reads a latency histogram from Prometheus's text format. Of several scrapes, the first is subtracted from the last. */
 import { valuesNeeded } from '../../analysis/metrics/histogram.js';
 import { listed } from '../../kernel/text.js';
-import { MILLISECOND, SECOND } from '../../kernel/time.js';
+import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { Format, Found, Quantile } from '../found.js';
 import { sizeText } from '../sizes.js';
 import { type Family, type Scrape, Scrapes } from './prometheus-text.js';
@@ -17,6 +17,8 @@ const UNITS = Object.entries({
   microseconds: 1000,
   nanoseconds: 1,
 });
+/** The times whose unit is in the documentation of their exporter instead of in their name. */
+const DOCUMENTED_UNITS: readonly (readonly [RegExp, Duration])[] = [[/^envoy_.*_rq_time$/, MILLISECOND]];
 
 export const prometheus: Format<string> = {
   name: TOOL,
@@ -35,24 +37,38 @@ export const prometheus: Format<string> = {
   },
 };
 
-const unitOf = ({ name }: Family) => UNITS.find(([unit]) => name.split(/[_:.]/).includes(unit))?.[1];
+const unitOf = ({ name }: Family) =>
+  UNITS.find(([unit]) => name.split(/[_:.]/).includes(unit))?.[1] ??
+  DOCUMENTED_UNITS.find(([pattern]) => pattern.test(name))?.[1];
 const countOf = (family: Family | undefined, bound = Infinity): number =>
   family?.buckets.get(bound)?.count ?? 0;
 
-/** The histograms of times. The first is the most likely to hold the whole latency of the requests to the server. */
-function latenciesIn(scrape: Scrape): string[] {
+/** The histograms of times that can be read. */
+const latenciesIn = (scrape: Scrape): string[] =>
+  timesIn(scrape).filter((name) => unitOf(scrape.get(name)!) !== undefined);
+
+/**
+ * The histograms of times, with or without a unit. The first is the most likely to hold the whole latency of the
+ * requests to the server. `rq` and `cx` are abbreviations of request and connection.
+ */
+function timesIn(scrape: Scrape): string[] {
   const merits = (family: Family) =>
     [
-      /request|server|http|e2e/.test(family.name),
+      !/(connection|session|cx)_(length|duration|lifetime)/.test(family.name),
+      /request|_rq_|server|http|e2e/.test(family.name),
       !/client|upstream/.test(family.name) && !family.isAtSource,
       !/queue|wait|connect|first|token|stage/.test(family.name),
       countOf(family) > 0,
       /e2e|end_to_end/.test(family.name),
-      /requests?_(duration|latency|seconds)/.test(family.name),
+      /requests?_(duration|latency|seconds)|_rq_time/.test(family.name),
       countOf(family),
     ].map(Number);
   return [...scrape]
-    .filter(([, family]) => family.buckets.size > 0 && unitOf(family) !== undefined)
+    .filter(
+      ([, family]) =>
+        family.buckets.size > 0 &&
+        (unitOf(family) !== undefined || /_(time|duration|latency)$/.test(family.name)),
+    )
     .sort(
       ([, a], [, b]) =>
         merits(b)
@@ -100,6 +116,11 @@ function addScrape(scrape: Scrape, file: string, found: Found): void {
       `${file}: ${name} is used${others}.${summed} A server's histogram leaves out the wait before the handler starts, and requests that never reach it.`,
       remark,
     );
+    const [best] = timesIn(scrape);
+    if (best !== name)
+      warnings.push(
+        `${file}: ${best} is more likely to hold the latency of requests, but its name has no unit such as _seconds.`,
+      );
     measure(name, scrape, new Map(), file, found);
     return;
   }
