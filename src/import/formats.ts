@@ -6,6 +6,7 @@ import { k6Csv, k6Points, k6Summary } from './load-tests/k6.js';
 import { locustCsv, locustJson } from './load-tests/locust.js';
 import { prometheus } from './load-tests/prometheus.js';
 import { requestsCsv } from './load-tests/requests-csv.js';
+import { compose } from './manifests/compose.js';
 import { kubernetesJson, kubernetesYaml } from './manifests/read.js';
 import { jaeger } from './traces/jaeger.js';
 import { otlp } from './traces/otlp.js';
@@ -29,6 +30,7 @@ export const TEXT_FORMATS: readonly Format<string>[] = [
   hdrLog,
   hdrPercentiles,
   kubernetesYaml,
+  compose,
   prometheus,
   requestsCsv,
 ];

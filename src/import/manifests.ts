@@ -1,9 +1,10 @@
-/** Writes the settings of Kubernetes workloads into a draft. Only names and numbers are copied. */
+/** Writes the settings of Kubernetes workloads and of Compose services into a draft. Only names and numbers are copied. */
 import { stringify } from 'yaml';
 import { groupedBy } from '../kernel/collect.js';
 import { listed } from '../kernel/text.js';
-import type { Draft, Written } from './draft.js';
+import { type Draft, toScenarioName, type Written } from './draft.js';
 import type { Found } from './found.js';
+import { entryOf } from './manifests/entry.js';
 import { matchWorkloads, placeholderNameOf } from './manifests/match.js';
 import {
   type Autoscaler,
@@ -20,7 +21,14 @@ import { resourcesOf } from './manifests/resources.js';
 import { backlogOf, convert, rangeOf } from './manifests/scaled-object.js';
 import { strategyOf } from './manifests/strategy.js';
 import { combined, isScaledObject, type Scaler } from './manifests/versions.js';
-import { addConsumerPlaceholder, addPlaceholder, hasTraces } from './placeholder.js';
+import {
+  addConsumerPlaceholder,
+  addDatabasePlaceholder,
+  addEntry,
+  addPlaceholder,
+  addPlaceholderCalls,
+  hasTraces,
+} from './placeholder.js';
 
 /** A workload with the group that it matches. */
 interface Match {
@@ -110,13 +118,20 @@ function addPlaceholders(
   scalerOf: (workload: Workload) => Scaler | undefined,
 ): void {
   const consumers = new Map<string, number | undefined>();
+  const nameOf = (workload: Workload) => placeholderNameOf(workload, workloads);
+  const serving: Workload[] = [];
   for (const workload of workloads) {
     const scaler = scalerOf(workload);
-    const name = placeholderNameOf(workload, workloads);
     const backlog = isScaledObject(scaler) && found.measurements.length === 0 && backlogOf(scaler);
-    if (backlog) consumers.set(name, backlog.isLog ? rangeOf(scaler).max : undefined);
-    else addPlaceholder(draft, name);
+    if (backlog) consumers.set(nameOf(workload), backlog.isLog ? rangeOf(scaler).max : undefined);
+    else serving.push(workload);
   }
+  if (serving.length > 0) addEntry(draft, entryOf(found, serving));
+  for (const each of serving)
+    (each.compose?.isDatabase ? addDatabasePlaceholder : addPlaceholder)(draft, nameOf(each));
+  // The latency of a load test already includes the calls.
+  for (const each of found.measurements.length === 0 ? serving : [])
+    addPlaceholderCalls(draft, nameOf(each), each.compose?.dependsOn.map(toScenarioName) ?? []);
   for (const [name, partitions] of consumers) addConsumerPlaceholder(draft, name, partitions);
 }
 
@@ -178,6 +193,8 @@ function setResources({ workload, group, draft, guess }: Match): void {
   if (written !== undefined) draft.set(path, written);
   for (const { within, text } of guesses) guess([...path, ...within], text);
   const cores = ['nodes', group, 'params', 'cores'];
+  // A database has a finite default, which is listed as a guess.
+  if (draft.get(['nodes', group, 'model']) === 'database') return;
   // Up to one core, the limit sets the capacity however many threads the process has.
   if (cpuLimit <= 1) draft.unknown.delete(cores.join('.'));
   else if (draft.get(cores) === undefined && !draft.unknown.has(cores.join('.')))
@@ -246,7 +263,7 @@ function describeRollout({ workload, main, group, draft, warn }: Match, needed: 
     main.lifecycle?.preStop,
     main.readinessProbe,
   ];
-  if (kind === 'Deployment' && settings.every((each) => each === undefined)) return;
+  if (kind !== 'Rollout' && settings.every((each) => each === undefined)) return;
   const { params: own, leftOut } = strategyOf(workload, Number(draft.get(['nodes', group, 'count'])));
   if (leftOut.length > 0) warn(`has a strategy of which the import leaves out ${listed(leftOut)}.`);
   if (spec.workloadRef !== undefined && template === undefined)

@@ -1,17 +1,9 @@
 /** The services and clients that stand in for the system if there are no traces. */
 import { Commented, type Draft } from './draft.js';
 import type { Found } from './found.js';
-import { placeholderNameOf } from './manifests/match.js';
-import { workloadsOf } from './manifests/read.js';
+import type { EntryPoint } from './manifests/entry.js';
 
 export const hasTraces = ({ spans }: Found): boolean => spans.count > 0;
-
-/**
- * The name of the service that receives the load. It is taken from the first workload in the manifests, if there is
- * one.
- */
-export const entryName = (found: Found): string =>
-  placeholderNameOf(workloadsOf(found)[0] ?? {}, workloadsOf(found));
 
 const WORK = new Commented('compute exponential(10ms)', 'a placeholder: replace it with the real work');
 const ARRIVALS = new Commented('poisson(10/s)', 'a placeholder: the files hold no rate');
@@ -46,19 +38,47 @@ export function addConsumerPlaceholder(draft: Draft, name: string, partitions: n
   draft.guess(['clients', `${name}-producers`, 'arrivals'], 'The files hold no rate.');
 }
 
-/** Adds a service unless it exists. The first service also gets clients. */
+/** Adds a service unless it exists. */
 export function addPlaceholder(draft: Draft, name: string): void {
   if (draft.get(['nodes', name]) !== undefined) return;
   draft.set(['nodes', name], { model: 'service', params: { operations: WORK } });
   guessWork(draft, name);
-  if (draft.keys(['clients']).length > 0) return;
+}
+
+/** Adds the service that receives the load, with its clients. */
+export function addEntry(draft: Draft, { name, doubt }: EntryPoint): void {
+  addPlaceholder(draft, name);
   draft.set(['clients', 'users'], {
     target: name,
     arrivals: ARRIVALS,
     operations: { request: '100%' },
     history: false,
   });
+  if (doubt !== undefined) draft.guess(['clients', 'users', 'target'], doubt);
   draft.guess(['clients', 'users', 'arrivals'], 'The files hold no rate.');
+}
+
+/** Adds a database unless a group has its name. */
+export function addDatabasePlaceholder(draft: Draft, name: string): void {
+  if (draft.get(['nodes', name]) !== undefined) return;
+  draft.set(['nodes', name], { model: 'database' });
+  draft.guess(
+    ['nodes', name, 'params'],
+    `The files hold no traces, so ${name} has the default times and capacities of a database.`,
+  );
+}
+
+/** Lets a placeholder service call each of these groups once for each request. */
+export function addPlaceholderCalls(draft: Draft, name: string, callees: readonly string[]): void {
+  const modelOf = (group: string) => draft.get(['nodes', group, 'model']);
+  const calls = callees
+    .filter(modelOf)
+    .map((each) => `call ${each}${modelOf(each) === 'database' ? '.read' : ''}`);
+  if (calls.length === 0 || modelOf(name) !== 'service') return;
+  const path = ['nodes', name, 'params', 'operations'];
+  draft.set(path, [WORK, ...calls]);
+  guessWork(draft, name);
+  draft.guess(path, 'A request is assumed to call each service under depends_on once.');
 }
 
 const guessWork = (draft: Draft, name: string): void =>

@@ -221,7 +221,7 @@ common(program.command('replay'))
 
 program
   .command('import')
-  .description('write a scenario from traces, load tests and Kubernetes manifests')
+  .description('write a scenario from traces, load tests, Kubernetes manifests and Compose files')
   .argument('<file...>', 'files or folders, which may be compressed with gzip')
   .option('--out <file>', 'the scenario file to write', 'imported.yaml')
   .option('--force', 'replace the file if it exists')

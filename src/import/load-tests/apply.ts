@@ -6,7 +6,7 @@ import { durationNotation } from '../../language/quantity-format.js';
 import { Commented, type Draft } from '../draft.js';
 import { fitDistribution } from '../fit.js';
 import type { Found, Measurement } from '../found.js';
-import { addPlaceholder, entryName, hasTraces } from '../placeholder.js';
+import { addEntry, hasTraces } from '../placeholder.js';
 import { NO_BYTES, PAYLOADS } from '../sizes.js';
 import { latencyText, sampleFrom } from './latencies.js';
 
@@ -24,7 +24,9 @@ export function applyLoadTests(draft: Draft, found: Found): Measurement | undefi
   const [lowest] = measurements.toSorted(
     (a, b) => varies(a) - varies(b) || load(a) - load(b) || b.quantiles.length - a.quantiles.length,
   );
-  if (!hasTraces(found)) addService(draft, entryName(found), lowest!);
+  if (draft.keys(['nodes']).length === 0 && !hasTraces(found))
+    addEntry(draft, { name: 'service', doubt: undefined });
+  if (!hasTraces(found)) addService(draft, String(draft.get(['clients', 'users', 'target'])), lowest!);
   if (lowest!.rate !== undefined) setArrivals(draft, lowest!, lowest!.rate);
   const others = measurements.filter((each) => each !== lowest).map(nameOf);
   if (others.length > 0)
@@ -44,7 +46,6 @@ function described(measurement: Measurement): string {
 
 function addService(draft: Draft, name: string, measurement: Measurement): void {
   const { requests, failed = 0, quantiles, mean, sizes = {} } = measurement;
-  addPlaceholder(draft, name);
   for (const key of PAYLOADS)
     if ((sizes[key] ?? NO_BYTES) !== NO_BYTES)
       draft.set(

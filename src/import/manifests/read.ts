@@ -130,19 +130,35 @@ const scaledObject = some({
   }),
 });
 
+const service = some({ kind: z.string(), metadata, spec: some({ type: z.string(), selector: labels }) });
+
 const other = some({ kind: z.string(), metadata: metadata.omit({ labels: true }) });
 
 export type Container = z.infer<typeof container>;
-export type Workload = z.infer<typeof workload>;
+export type Workload = z.infer<typeof workload> & { readonly compose?: ComposeFacts };
+export type Service = z.infer<typeof service>;
 export type Autoscaler = z.infer<typeof autoscaler>;
 export type ScaledObject = z.infer<typeof scaledObject>;
 export type Trigger = z.infer<typeof trigger>;
 export type KubernetesObject = z.infer<typeof other>;
 
+/** What a Compose file says about a service, and a Deployment does not. */
+interface ComposeFacts {
+  readonly dependsOn: readonly string[];
+  readonly hasPublishedPorts: boolean;
+  readonly isDatabase: boolean;
+}
+
+export const COMPOSE_SERVICE = 'Compose service';
+/** Knative also has a kind Service, which runs pods. */
+const CORE_SERVICE = 'v1 Service';
+
 const SCHEMAS = new Map<string | undefined, z.ZodType>([
   ['Deployment', workload],
   ['StatefulSet', workload],
   ['Rollout', workload],
+  [COMPOSE_SERVICE, workload],
+  [CORE_SERVICE, service],
   ['HorizontalPodAutoscaler', autoscaler],
   ['ScaledObject', scaledObject],
 ]);
@@ -205,21 +221,20 @@ export function workloadsOf(found: Found): Workload[] {
 }
 
 export const autoscalersOf = (found: Found) => objectsOf(found, autoscaler) as Autoscaler[];
+export const servicesOf = (found: Found) => objectsOf(found, service) as Service[];
 export const scaledObjectsOf = (found: Found) => objectsOf(found, scaledObject) as ScaledObject[];
 export const unusedObjectsOf = (found: Found) => objectsOf(found, undefined) as KubernetesObject[];
 
 /** The items of a list such as a DeploymentList have no kind of their own, and get `listed`. */
 function keep(object: unknown, file: string, found: Found, line?: number, listed?: string): void {
-  const { kind = listed, apiVersion, items, spec } = (object ?? {}) as Record<string, unknown>;
+  const { kind: named = listed, apiVersion, items, spec } = (object ?? {}) as Record<string, unknown>;
   const inner = Array.isArray(object) ? object : items;
-  // Knative also has a kind Service, which runs pods.
-  const isRelevant = (name: string) =>
-    name === 'Service' ? (apiVersion ?? 'v1') !== 'v1' : !IRRELEVANT.includes(name);
+  const kind = named === 'Service' && (apiVersion ?? 'v1') === 'v1' ? CORE_SERVICE : named;
   if (Array.isArray(inner))
     for (const each of inner) keep(each, file, found, line, /^(.+)List$/.exec(String(kind))?.[1]);
   else if (typeof kind !== 'string' && spec !== undefined)
     found.problems.push({ file, line, reason: 'an object is ignored, because it has no kind' });
-  else if (typeof kind === 'string' && isRelevant(kind)) {
+  else if (typeof kind === 'string' && !IRRELEVANT.includes(kind)) {
     // Kubernetes treats null as an absent value.
     const stated: unknown = JSON.parse(
       JSON.stringify({ ...(object as object), kind }, (_, value) => value ?? undefined),

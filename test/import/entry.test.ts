@@ -1,0 +1,102 @@
+/** The entry point of manifests, and the services of Compose files. */
+import { expect, test } from 'vitest';
+import { asOtlp, imported } from './imported.js';
+
+const TARGET = 'clients.users.target';
+const deployment = (name: string) => ({
+  apiVersion: 'apps/v1',
+  kind: 'Deployment',
+  metadata: { name, namespace: 'shop' },
+  spec: { template: { metadata: { labels: { app: name } } } },
+});
+const service = (app: string, type: string, namespace = 'shop') => ({
+  apiVersion: 'v1',
+  kind: 'Service',
+  metadata: { name: 'front', namespace },
+  spec: { type, selector: { app } },
+});
+const WORKLOADS = ['db', 'web', 'admin'].map(deployment);
+
+function entryOf(...files: readonly string[]) {
+  const { tree, guessed } = imported(files);
+  return [tree.clients.users.target, guessed.includes(TARGET)];
+}
+
+test.each([
+  [
+    'the only LoadBalancer is the entry',
+    [service('db', 'ClusterIP'), service('web', 'LoadBalancer')],
+    'web',
+    false,
+  ],
+  [
+    'one of two LoadBalancers is a guess',
+    [service('admin', 'LoadBalancer'), service('web', 'LoadBalancer')],
+    'web',
+    true,
+  ],
+  ['a NodePort is a guess', [service('web', 'NodePort')], 'web', true],
+  ['a Service in another namespace selects nothing', [service('web', 'LoadBalancer', 'other')], 'db', true],
+  ['without Services, the entry is a guess', [], 'db', true],
+])('%s', (_, services, target, isGuess) => {
+  const manifests = JSON.stringify([...WORKLOADS, ...services]);
+  expect(entryOf(manifests)).toEqual([target, isGuess]);
+  expect(entryOf(manifests, 'latency_ms\n5\n6')).toEqual([target, isGuess]);
+});
+
+test('a single workload is no guess', () => {
+  expect(entryOf(JSON.stringify(deployment('web')))).toEqual(['web', false]);
+});
+
+const COMPOSE = `
+services:
+  db:
+    image: docker.io/library/postgres:17
+    ports: ["5432:5432"]
+    environment: { POSTGRES_PASSWORD: SECRET }
+    mem_limit: 1g
+  api:
+    image: SECRET
+    scale: 2
+    cpus: 2
+    depends_on:
+      db: { condition: service_healthy }
+      migrate: { condition: service_completed_successfully }
+  migrate:
+    image: SECRET
+  web:
+    ports: [{ target: 80, published: 80 }]
+    depends_on: [api]
+    deploy:
+      replicas: \${WEB:-4}
+      resources: { limits: { cpus: "0.25", memory: 128M }, reservations: { memory: 64mb } }`;
+
+test('a Compose file gives sizes, resources, calls and a guessed entry', () => {
+  const { tree, text, stepsOf, found } = imported(COMPOSE);
+  expect(found.problems).toEqual([]);
+  expect(tree.nodes).toMatchObject({
+    web: { count: 4, resources: { limits: { cpu: '250m', memory: '128Mi' }, requests: { memory: '64Mi' } } },
+    api: { count: 2, resources: { limits: { cpu: 2 } } },
+    db: { model: 'database', resources: { limits: { memory: '1Gi' } } },
+  });
+  expect(['web', 'api'].map((name) => stepsOf(name).slice(1))).toEqual([['call api'], ['call db.read']]);
+  expect(entryOf(COMPOSE)).toEqual(['web', true]);
+  expect(text).not.toContain('SECRET');
+});
+
+test('traces decide the steps of a Compose service, and the file decides its size', () => {
+  const { tree, stepsOf } = imported([COMPOSE, asOtlp([{ service: 'api', kind: 'server', at: 0, ms: 5 }])]);
+  expect([tree.nodes.api.count, stepsOf('api'), tree.clients.users.target]).toEqual([
+    2,
+    ['compute 5ms'],
+    'api',
+  ]);
+});
+
+test('a Compose service that cannot be read is named, and the others are kept', () => {
+  const { tree, found } = imported(COMPOSE.replace('scale: 2', 'scale: $SECRET'));
+  expect(found.problems).toMatchObject([
+    { reason: expect.stringContaining('api is ignored, because scale') },
+  ]);
+  expect(Object.keys(tree.nodes)).toEqual(['web', 'db', 'migrate']);
+});
