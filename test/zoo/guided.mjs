@@ -127,7 +127,7 @@ function branchOf(choose, { scenario, at: visited, sender }, fresh, kinds) {
     timed({
       kind: oneOf(choose, ['drop-next', 'hold-next']),
       nodes: { kind: 'group', group },
-      message: oneOf(choose, kinds),
+      message: kinds.length > 0 ? oneOf(choose, kinds) : undefined,
     });
   const how = oneOf(choose, ['deliveries', 'deliveries', 'isolation', 'faults']);
   if (how === 'deliveries')
