@@ -5,7 +5,6 @@
  *     npm run campaign -- hunt-speed lease ZAB          selects those whose names contain one of these words
  *     npm run campaign -- hunt-speed --checkout DIR     measures the build in another checkout, with this catalogue
  *     npm run campaign -- hunt-speed --limit 60         gives up on a starting seed after this many CPU seconds
- *     npm run campaign -- hunt-speed --search blind,states   compares searches of `guided.mjs`
  *
  * Each line gives the geometric mean of the CPU seconds, and the seeds and seconds from each start. `>` marks a miss,
  * and `?` a failure that the catalogue does not expect.
@@ -14,13 +13,11 @@ import { join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { readCatalogue, signatureOf } from './catalogue.mjs';
-import { SEARCHES } from './guided.mjs';
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     checkout: { type: 'string', default: fileURLToPath(new URL('../..', import.meta.url)) },
-    search: { type: 'string', default: 'blind' },
     limit: { type: 'string', default: '60' },
     starts: { type: 'string', default: '5' },
     first: { type: 'string', default: '1' },
@@ -59,21 +56,17 @@ const flaws = [...readCatalogue().filter(({ test }) => test === undefined), ...E
 for (const flaw of flaws) {
   const parts = flaw.file ? await loadMutant(flaw) : { ...(await loadParts()), root, remove() {} };
   const { cases, models } = casesOf(flaw, parts);
-  const searches = options.search.split(',');
-  const all = Array.from({ length: Number(options.starts) }, (_, i) =>
-    searches.map((search) => hunt(parts, cases, models, Number(options.first) + i * STRIDE, search)),
+  const starts = Array.from({ length: Number(options.starts) }, (_, i) =>
+    hunt(parts, cases, models, Number(options.first) + i * STRIDE),
   );
   parts.remove();
+  const mean = Math.exp(starts.reduce((sum, { took_s }) => sum + Math.log(took_s), 0) / starts.length);
   const markOf = (signature) =>
     signature === undefined ? '>' : flaw.foundBy.map(signatureOf).includes(signature) ? '' : '?';
-  searches.forEach((search, i) => {
-    const starts = all.map((each) => each[i]);
-    const mean = Math.exp(starts.reduce((sum, { took_s }) => sum + Math.log(took_s), 0) / starts.length);
-    const each = starts.map(
-      ({ signature, seeds, took_s }) => `${markOf(signature)}${seeds}:${took_s.toFixed(2)}`,
-    );
-    console.log(`${mean.toFixed(3)}\t${each.join(' ')}\t${search}\t${flaw.name}`);
-  });
+  const each = starts.map(
+    ({ signature, seeds, took_s }) => `${markOf(signature)}${seeds}:${took_s.toFixed(2)}`,
+  );
+  console.log(`${mean.toFixed(3)}\t${each.join(' ')}\t${flaw.name}`);
 }
 
 function casesOf({ scenario, settings = [] }, { root: folder, models: builtin, families }) {
@@ -88,14 +81,12 @@ function casesOf({ scenario, settings = [] }, { root: folder, models: builtin, f
   return { cases: createCases(variants, hunting, models, readable), models };
 }
 
-function hunt({ runCase, generateScenario }, cases, models, first, name) {
+function hunt({ runCase, generateScenario }, cases, models, first) {
   const began = cpu_s();
-  const search = SEARCHES[name]((seed) => generateScenario(cases, models, seed), first);
-  for (let seeds = 1, outcome; ; seeds++) {
-    const { scenario, options: own } = search.next(outcome).value;
-    outcome = runCase(scenario, models, own);
+  for (let seeds = 1; ; seeds++) {
+    const { failures } = runCase(generateScenario(cases, models, String(first + seeds - 1)), models);
     const took_s = cpu_s() - began;
-    if (outcome.failures.length > 0 || took_s > Number(options.limit))
-      return { signature: outcome.failures[0]?.signature, seeds, took_s };
+    if (failures.length > 0 || took_s > Number(options.limit))
+      return { signature: failures[0]?.signature, seeds, took_s };
   }
 }
