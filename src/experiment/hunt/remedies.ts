@@ -2,7 +2,7 @@
 
 import type { Advised } from '../../analysis/results/advice.js';
 import type { HuntResult } from '../../analysis/results/hunt.js';
-import { greatest } from '../../kernel/collect.js';
+import { greatest, put } from '../../kernel/collect.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
 import { ifMistake, type ScenarioFile } from '../../scenario/source.js';
@@ -123,8 +123,15 @@ export async function adviseHunt(
   if (before === undefined) return undefined;
   const hunter = { file: source.file, loaded, runner, eventsMax: Infinity, runs: 0 };
   let variants = 0;
-  const casesWith = (changes: readonly Setting[]) =>
-    casesOf(source, bench.load(changes)!, { ...request, settings: [...request.settings, ...changes] });
+  // The trial runs of a variant take as long as dozens of its cases.
+  const probed = new Map<string, Promise<Cases>>();
+  const casesWith = (changes: readonly Setting[]) => {
+    const settings = [...request.settings, ...changes];
+    const key = JSON.stringify(changes);
+    return (
+      probed.get(key) ?? put(probed, key, casesOf(source, bench.load(changes)!, { ...request, settings }))
+    );
+  };
   const known = [
     ...new Set([
       ...result.failures.map(({ seeds }) => seeds[0]!),
