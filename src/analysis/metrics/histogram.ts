@@ -28,7 +28,7 @@ export interface Histogram {
   readonly few: number[];
 }
 
-/** A typed array takes ten times as long to create as a list, and a run needs thousands of blocks. */
+/** A typed array takes much longer to create than a list, and a run needs thousands of blocks. */
 type Blocks = (number[] | undefined)[];
 
 /** The range of values in one bucket, inclusive, narrowed to the minimum and maximum recorded. */

@@ -34,8 +34,8 @@ ${rest}`);
     const { arrivals, from, until } = sized(seed).clients[0]!;
     return ((arrivals as { rate: number }).rate * (until - from)) / SECOND;
   };
-  const odd = seedsOf('1', 100).filter((seed) => Number(seed) % 2 === 1);
-  const smallDurations_s = [...new Set(odd.map((seed) => sized(seed).duration / SECOND))].sort(
+  const smallest = seedsOf('1', 100).filter((seed) => operationsIn(seed) < 600);
+  const smallDurations_s = [...new Set(smallest.map((seed) => sized(seed).duration / SECOND))].sort(
     (a, b) => a - b,
   );
   return {
@@ -47,13 +47,27 @@ ${rest}`);
   };
 }
 
+const SIZES = [500, 2000, 8000, 20_000];
+
+function sizesOf(seeds: readonly string[]): readonly number[] {
+  const { operationsIn } = casesOf();
+  return seeds.map((seed) => SIZES.find((size) => Math.abs(operationsIn(seed) / size - 1) < 0.05)!);
+}
+
+test('a hunt begins with small cases, and reaches the whole file at seed 55', () => {
+  const sizes = sizesOf(seedsOf('1', 64));
+  expect(SIZES.map((size) => sizes.indexOf(size) + 1)).toEqual([1, 3, 8, 55]);
+});
+
 test.each(['1', '1000001', 'nightly'])(
-  'from seed %s, each size is four times as rare as the last',
+  'from seed %s, each of four shards gets all sizes in their shares',
   (first) => {
-    const sizes = seedsOf(first, 64).map(casesOf().operationsIn);
-    const countOf = (size: number) => sizes.filter((each) => Math.abs(each / size - 1) < 0.05).length;
-    expect([500, 2000, 8000, 20_000].map(countOf)).toEqual([48, 12, 3, 1]);
-    expect(sizes[0]).toBeLessThan(525);
+    const sizes = sizesOf(seedsOf(first, 1024));
+    for (let shard = 0; shard < 4; shard++)
+      for (const [i, count] of [192, 48, 12, 4].entries()) {
+        const own = sizes.filter((size, at) => at % 4 === shard && size === SIZES[i]).length;
+        expect(Math.abs(own - count)).toBeLessThanOrEqual(3);
+      }
   },
 );
 
@@ -80,7 +94,7 @@ test('a generated case has the size of its seed', () => {
   const { cases } = casesOf();
   const operationsMaxIn = (seed: string) => generateScenario(cases, models, seed).clients[0]!.maxOperations;
   expect(operationsMaxIn('1')).toBeLessThanOrEqual(525);
-  expect(operationsMaxIn('64')).toBeGreaterThan(19_000);
+  expect(operationsMaxIn('55')).toBeGreaterThan(19_000);
 });
 
 test('a hunt that may not vary the workload runs the whole file', () => {

@@ -18,19 +18,21 @@ import { clusterOf } from './cluster.js';
 
 /** The operations of each size. A file with no more than those of the second size is always run whole. */
 const SIZES = [500, 2000, 8000];
-/** A seed that is a multiple of this number gets a larger size. */
-const RARITIES = [4, 16, 64];
+/** The share of the seeds that get each size or a smaller one. The others get the whole file. */
+const SHARES = [3 / 4, 15 / 16, 63 / 64];
+/** Its multiples modulo 1 are spread evenly, also over every n-th seed, so all shards of a hunt get the same work. */
+const GOLDEN_RATIO = 0.6180339887498949;
 /** A shortened run leaves time for this many of one of the timeouts. */
 const TIMEOUTS_MIN = 10;
 
-/** Returns the scenario in the size of a seed. Seeds that are multiples of 4, 16 and 64 get ever larger ones, and at last the whole. */
+/** Returns the scenario in the size of a seed. Larger sizes first occur at the seeds 3, 8 and 55. */
 export function inSizeOf(
   seed: string,
   choose: Choose,
   ...of: readonly [Scenario, Models, Hunting, ProbeResults]
 ): Scenario {
   const number = Number(/\d{1,9}$/.exec(seed)?.[0] ?? 1);
-  const size = RARITIES.findIndex((each) => number % each !== 0);
+  const size = SHARES.findIndex((share) => (number * GOLDEN_RATIO) % 1 < share);
   const alike = sizesOf(...of)[size];
   return alike === undefined ? of[0] : oneOf(choose, alike);
 }
