@@ -39,6 +39,11 @@ export function evaluateConvergence(
     );
     return { ...unchecked, durationNeeded: at + within };
   }
+  const running = contents.members.filter(({ out }) => out !== 'down');
+  if (running.length > 0 && !running.some(hasReplica))
+    return nothingChecked(
+      `no running member of ${group} holds all of the data, so there are no replicas to compare`,
+    );
   const members = contents.members.filter((each) => counts(each, record));
   if (members.length < 2 || 2 * members.length <= contents.members.filter(hasReplica).length)
     return nothingChecked(

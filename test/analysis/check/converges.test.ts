@@ -48,6 +48,11 @@ const cut = (from: number, to: number, nodes: readonly string[] = ['db/3']): Fau
 const same = (held: Readonly<Record<number, string>>) => [1, 2, 3].map((index) => member(index, held));
 
 describe('convergence', () => {
+  test('members that each hold only a part of the data are not said to be cut off', () => {
+    const parts = [1, 2, 3].map((index) => member(index, { 0: 'a' }, { last: undefined }));
+    expect(JSON.stringify(evaluated(parts))).toContain('no running member of db holds all of the data');
+  });
+
   test('members must agree within the limit after the last write', () => {
     expect(evaluated(same({ 0: 'a' }))).toMatchObject({ verdict: 'pass', checked: 3, value: 0 });
     const late = (at: number) => [...same({ 0: 'a', 300: 'b' }).slice(1), member(1, { 0: 'a', [at]: 'b' })];
