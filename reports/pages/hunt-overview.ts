@@ -57,6 +57,7 @@ export function huntOverview(result: HuntResult): Overview {
       ...(first === undefined ? [] : explained(first)),
       ...causeRemarks(result).map((each) => ({ ...each, label: 'Weak point' })),
       ...others.map((text) => remark('Reason', text)),
+      ...(first === undefined ? loadRemarks(result) : []),
       ...(verdict === 'pass' ? untestedRemarks(result) : []),
       ...(past === undefined || regressions.some((each) => each.verdict !== 'pass')
         ? []
@@ -78,6 +79,13 @@ export function huntOverview(result: HuntResult): Overview {
     rerun,
     files,
   };
+}
+
+function loadRemarks({ fileOperations, operations, seeds }: HuntResult): Remark[] {
+  if (fileOperations === undefined || seeds.done === 0) return [];
+  const about = (count: number) => formatCount(Number(count.toPrecision(2)));
+  const text = `A run of the file has about ${about(fileOperations)} operations. The cases had ${about(Math.round(operations / seeds.done))} on average, because most were shorter or had a lower rate. With --set hunt.workload=as-is, every case has the file's clients and duration.`;
+  return [remark('Load', text)];
 }
 
 function coverageRemarks(result: HuntResult): Remark[] {

@@ -27,7 +27,7 @@ import { withinAssumptions } from './assumed.js';
 import { clusterOf, drawSpan, generateFaults, generateScheduledFaults, withText } from './generate/faults.js';
 import { longRunOf } from './generate/longer.js';
 import { generateNetwork, usualNetwork } from './generate/network.js';
-import { inSizeOf } from './generate/smaller.js';
+import { inSizeOf, isLarge } from './generate/smaller.js';
 import { withTwins } from './generate/twins.js';
 import { generateVariant, type Readable } from './generate/values.js';
 import {
@@ -188,6 +188,9 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
   };
   return hunting.faults.max === 0 ? scenario : withTwins(scenario, cluster, () => choose('twins'));
 }
+
+export const hasSmallerCases = ({ variants, hunting, probeResults }: Cases): boolean =>
+  probeResults !== undefined && isLarge(probeResults) && mayBeResized(variants[0]!, hunting);
 
 /** Data common to all seeds of a variant: duration, expectations, and the cluster with and without probe results. */
 const baseOf = cached(

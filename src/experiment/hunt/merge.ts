@@ -46,6 +46,7 @@ function whole(parts: readonly Part[]): HuntResult {
     ...counted,
     ...(parts.some(({ interrupted }) => interrupted) && { interrupted: true }),
     ...(head.ignored && { ignored: head.ignored }),
+    ...(head.fileOperations && { fileOperations: head.fileOperations }),
     seeds: { ...head.seeds, done: parts.reduce((sum, { seeds }) => sum + seeds.done, 0) },
     digest: sumDigests(parts.map(({ digest }) => digest)),
     failures: failuresOf(parts, place),

@@ -14,7 +14,7 @@ import { hasPrograms } from '../run/simulate/programs.js';
 import { runCase } from './case.js';
 import { defaultSeedsOf } from './default-seeds.js';
 import { readableOf } from './generate/values.js';
-import { type Cases, createCases, generateScenario } from './generate.js';
+import { type Cases, createCases, generateScenario, hasSmallerCases } from './generate.js';
 import { distinctTimes } from './own-times.js';
 import { type Checkpoint, createHunt, type Found, type Hunt } from './tracker.js';
 import { partsToExercise } from './unexercised.js';
@@ -143,6 +143,7 @@ export async function runHunt(
         minimals,
         source: hash,
         ...(interrupted && { interrupted: true }),
+        ...(hasSmallerCases(cases) && { fileOperations: cases.probeResults!.operations }),
         shard: shard ? { ...shard, rerunAll: commandFor() } : null,
         requested: count === SEEDS_MAX ? null : count,
         ...(request.for !== undefined && { timeLimit_s: request.for / 1000 }),

@@ -46,7 +46,15 @@ export interface HuntOptions {
 /** Parts of the result that the calling command provides. */
 export type Surroundings = Pick<
   HuntResult,
-  'version' | 'file' | 'source' | 'shard' | 'regressions' | 'rerun' | 'files' | 'interrupted'
+  | 'version'
+  | 'file'
+  | 'source'
+  | 'shard'
+  | 'regressions'
+  | 'rerun'
+  | 'files'
+  | 'interrupted'
+  | 'fileOperations'
 > & {
   readonly first: string;
   readonly requested: number | null;

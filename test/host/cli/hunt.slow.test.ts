@@ -186,6 +186,15 @@ describe('regression scenarios', () => {
   });
 });
 
+test('a hunt of a large file runs smaller cases and says so, unless the workload is kept', () => {
+  const large = ['--runs', '2', '--set', 'clients.app.arrivals=constant(2000/s)'];
+  const { operations, fileOperations } = hunt(sound, ...large).result;
+  expect(fileOperations! / 4000).toBeCloseTo(1, 1);
+  expect(operations).toBeLessThan(1100);
+  const kept = hunt(sound, ...large, '--set', 'hunt.workload=as-is').result;
+  expect([kept.operations > 7900, kept.fileOperations]).toEqual([true, undefined]);
+});
+
 describe('shards of a hunt', () => {
   const shard = (index: number, ...more: readonly string[]) =>
     hunt(forgetful, '--runs', '30', '--shard', `${index}/3`, ...more).result;

@@ -215,3 +215,12 @@ describe('the first screen', () => {
     expect(screenOf(cleanHunt({ expectations }))).toContain('was not checked in 68 of 1,000 runs, because');
   });
 });
+
+test('a hunt that passes says so if its cases were smaller than the file', () => {
+  const { seeds } = cleanHunt();
+  const summary = (more: Partial<HuntResult>) => huntSummary(cleanHunt(more), plain).replace(/\s+/g, ' ');
+  expect(summary({ fileOperations: 30_120, operations: 752 * seeds.done })).toContain(
+    'Load: A run of the file has about 30,000 operations. The cases had 750 on average',
+  );
+  expect(summary({})).not.toContain('Load:');
+});

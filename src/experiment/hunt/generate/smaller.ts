@@ -37,11 +37,13 @@ export function inSizeOf(
   return alike === undefined ? of[0] : oneOf(choose, alike);
 }
 
+export const isLarge = ({ operations }: ProbeResults): boolean => operations > SIZES[1]!;
+
 /** For each size, a scenario for each timeout. */
 const sizesOf = cached((scenario: Scenario, models: Models, hunting: Hunting, probed: ProbeResults) => {
   const { duration, clients, faults } = scenario;
   const { operations } = probed;
-  if (operations <= SIZES[1]!) return [];
+  if (!isLarge(probed)) return [];
   const { timeouts } = clusterOf(scenario, models, hunting, probed.groups);
   const busyUntil = Math.min(duration, ...clients.map(({ until }) => until));
   const needsDuration = faults.length > 0 || clients.some(namesTimes) || !isAboutSafety(scenario);
