@@ -36,6 +36,11 @@ export class Exponentials {
     const { batch, mean, uniform } = this;
     this.left = batch.length;
     for (let i = batch.length - 1; i >= 0; i--) batch[i] = uniform();
-    for (let i = 0; i < batch.length; i++) batch[i] = wholeNs(0 - mean * log(1 - batch[i]!));
+    toExponential(mean, batch);
   }
+}
+
+/** Replaces uniform numbers by exponential durations. */
+export function toExponential(mean: number, batch: number[]): void {
+  for (let i = 0; i < batch.length; i++) batch[i] = wholeNs(0 - mean * log(1 - batch[i]!));
 }

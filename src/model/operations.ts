@@ -30,7 +30,7 @@ export class OperationKinds {
 
   /** Whether the operation has no side effects, so that it may be cached and repeated. */
   isRead(f: string): boolean {
-    return this.reads.includes(f);
+    return f === 'read' || this.reads.includes(f);
   }
 
   /** Whether the list contains the operation, or the kind that it is declared as. */

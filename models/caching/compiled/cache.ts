@@ -19,6 +19,7 @@ import {
   relayed,
   type Server,
   type Station,
+  Tally,
   withField,
 } from '../../../src/sim/compiled/index.js';
 import type { Miss } from '../cache/aside.js';
@@ -89,6 +90,8 @@ class Cache implements Behaviour {
   private readonly hasPlainRatio: boolean;
   private readonly isAlone: boolean;
   private readonly measures: Record<'hit' | 'fetch' | 'wait', Reporter>;
+  private readonly hits: Tally;
+  private readonly misses: Tally;
   /** By the index of the operation. */
   private readonly actions = byIndex<Action>();
 
@@ -101,13 +104,15 @@ class Cache implements Behaviour {
       fetch: server.measure('fetch'),
       wait: server.measure('wait'),
     };
+    this.hits = new Tally(server.tier.loop, this.recordHits.bind(this));
+    this.misses = new Tally(server.tier.loop, this.recordReads.bind(this, 0));
     this.isAlone = this.ctx.members.length === 1;
     this.hasPlainRatio = hasPlainRatio(this.ctx.params);
   }
 
   receive(request: Request): void {
     const { server } = this;
-    const holder = this.isAlone ? server.id : this.state.placement.holders(request.key ?? null)[0]!;
+    const holder = this.isAlone === true ? server.id : this.state.placement.holders(request.key ?? null)[0]!;
     if (itemAt(this.actions, request.op.index) === undefined)
       putAt(this.actions, request.op.index, this.actionOf(request));
     server.addTasks(1);
@@ -120,15 +125,10 @@ class Cache implements Behaviour {
     job.end();
     const { ctx, state } = this;
     const action = this.actions[request.op.index];
-    const name = entryNameOf(request.key);
+    const name = typeof request.key === 'number' ? request.key : entryNameOf(request.key);
     if (action === 'read') {
-      const value = this.hasPlainRatio ? drawHit(request.key, ctx) : this.lookUp(request, name);
-      this.measures.hit.report(value === undefined ? 0 : 1);
-      this.measures.fetch.report(value === undefined ? 1 : 0);
-      if (value !== undefined) {
-        this.measures.wait.report(0);
-        ctx.sometimes('a read hits');
-      }
+      const value = this.hasPlainRatio === true ? drawHit(request.key, ctx) : this.lookUp(request, name);
+      (value === undefined ? this.misses : this.hits).add();
       this.respond(request, value === null ? KNOWN_NULL : OK, value ?? null);
       return;
     }
@@ -138,11 +138,23 @@ class Cache implements Behaviour {
     this.respond(request, OK, null);
   }
 
+  private recordReads(hit: 0 | 1, count: number): boolean {
+    const isCounted = this.measures.hit.report(hit, count);
+    return this.measures.fetch.report(1 - hit, count) && isCounted;
+  }
+
+  private recordHits(count: number): boolean {
+    const { tier, node } = this.server;
+    const isCounted = this.recordReads(1, count);
+    tier.world.conditions.reached(node.group.name, 'a read hits', count);
+    return this.measures.wait.report(0, count) && isCounted;
+  }
+
   /** Returns `undefined` for a miss, which gets the token that a fill needs. */
   private lookUp(request: Request, name: Json): Json | undefined {
     const { ctx } = this;
-    const result = this.state.entries.read(name)?.result;
-    if (result?.ok) return result.value;
+    const entry = this.state.entries.read(name);
+    if (entry !== undefined && entry.result.ok === true) return entry.result.value;
     const now = ctx.monotonicClock();
     request.seen = withField(undefined, this.server.node.group.name, [
       request.sequence,
@@ -164,7 +176,7 @@ class Cache implements Behaviour {
   }
 
   respond(request: Request, outcome: Outcome, value: Json): void {
-    this.server.addTasks(-1);
+    this.server.tasks--;
     this.server.respond(request, outcome, value);
   }
 

@@ -69,7 +69,7 @@ class Service implements Behaviour {
   }
 
   private reject(request: Request): void {
-    this.server.addTasks(-1);
+    this.server.tasks--;
     this.server.respond(request, NO_THREAD, null);
   }
 

@@ -79,7 +79,7 @@ class Gateway implements Behaviour {
     const ticket = this.enterQueue(request);
     this.server.addTasks(1);
     this.server.later(delay, () => {
-      this.server.addTasks(-1);
+      this.server.tasks--;
       this.queue.release(ticket, 'finished');
       this.forward(request);
     });

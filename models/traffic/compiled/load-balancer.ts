@@ -204,7 +204,7 @@ class Proxied implements Job, Caller {
 
   private release(): void {
     this.server = undefined;
-    this.balancer.own.addTasks(-1);
+    this.balancer.own.tasks--;
     this.nextFree = this.balancer.free;
     this.balancer.free = this;
   }

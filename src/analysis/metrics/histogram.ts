@@ -48,12 +48,16 @@ const LIFT_BITS = 24;
 const LIFT = 16_777_216;
 /** The low part of the sum stays below this value, 2^52, so that adding two low parts is exact. */
 const CARRY = 4_503_599_627_370_496;
+/** The sum of 1,024 values below this one is exact. */
+const SUMMED_MAX = CARRY / 1024;
 /** Minimum expected number of observations beyond a quantile. */
 export const BEYOND_MIN = 5;
 
 /** V8 stores it as a list of doubles, which the garbage collector need not read. */
 const EMPTY_BLOCK = [0.5];
 for (let slot = 0; slot < SUB_BUCKETS; slot++) EMPTY_BLOCK[slot] = 0;
+
+const NO_BLOCKS = Array.from({ length: BLOCKS }, () => undefined);
 
 const COUNT = 0;
 const MIN = 1;
@@ -97,7 +101,7 @@ function add(histogram: Histogram, value: number): void {
 
 /** Moves the values of the list to their buckets. */
 function useBlocks({ blocks, few }: Pick<Histogram, 'blocks' | 'few'>): Blocks {
-  while (blocks.length < BLOCKS) blocks.push(undefined);
+  if (blocks.length === 0) blocks.push(...NO_BLOCKS);
   while (few.length > 0) countIn(blocks, few.pop()!);
   return blocks;
 }
@@ -131,30 +135,34 @@ export function recordValues(histogram: Histogram, values: readonly number[], co
     for (let i = 0; i < count; i++) recordValue(histogram, values[i]!);
     return;
   }
-  // The loop takes only values below 2^31, for which integer instructions suffice.
-  let least = 0x7fffffff;
-  let most = 0;
+  let least = totals[MIN]!;
+  let most = totals[MAX]!;
   let sum = 0;
-  let counted = 0;
-  for (let i = 0; i < count; i++) {
+  for (let i = 0; i < count; ) {
     const value = values[i]!;
-    const small = value & 0x7fffffff;
-    const block = 32 - Math.clz32(small >> SUB_BITS);
-    const counters = blocks[block];
-    if (small !== value || counters === undefined) {
-      recordValue(histogram, value);
-      continue;
+    const first = i++;
+    // With constant times, most values equal their predecessor.
+    while (i < count && values[i] === value) i++;
+    let scaled = value & 0x7fffffff;
+    let lift = 0;
+    if (scaled === value) sum += value * (i - first);
+    else {
+      invariant(Number.isSafeInteger(value) && value >= 0, 'a histogram counts safe integers from 0');
+      if (value < SUMMED_MAX) sum += value * (i - first);
+      else for (let k = first; k < i; k++) addToSum(totals, value, 0);
+      scaled = (value / LIFT) | 0;
+      lift = LIFT_BITS;
     }
-    counters[(small >> (block === 0 ? 0 : block - 1)) & (SUB_BUCKETS - 1)]! += 1;
-    if (small < least) least = small;
-    if (small > most) most = small;
-    sum += value;
-    counted++;
+    const octaves = 32 - Math.clz32(scaled >> SUB_BITS);
+    let counters = blocks[octaves + lift];
+    if (counters === undefined) counters = blocks[octaves + lift] = EMPTY_BLOCK.slice();
+    counters[(scaled >> (octaves === 0 ? 0 : octaves - 1)) & (SUB_BUCKETS - 1)]! += i - first;
+    if (value < least) least = value;
+    if (value > most) most = value;
   }
-  if (counted === 0) return;
-  totals[COUNT]! += counted;
-  totals[MIN] = Math.min(totals[MIN]!, least);
-  totals[MAX] = Math.max(totals[MAX]!, most);
+  totals[COUNT]! += count;
+  totals[MIN] = least;
+  totals[MAX] = most;
   addToSum(totals, sum, 0);
 }
 
@@ -177,13 +185,11 @@ export function recordBeyond(histogram: Histogram, count = 1): void {
 /** Adds all values of `source` to `target`. The order of merges does not matter. */
 export function mergeHistogram(target: Histogram, source: Histogram): void {
   if (source.blocks.length > 0) useBlocks(target);
-  source.blocks.forEach((from, block) => {
-    if (from === undefined) return;
-    const to = target.blocks[block];
-    if (to === undefined) target.blocks[block] = from.slice();
-    else for (let slot = 0; slot < SUB_BUCKETS; slot++) to[slot]! += from[slot]!;
-  });
-  for (const value of source.few.slice()) add(target, value);
+  for (let block = 0; block < source.blocks.length; block++) {
+    const counters = source.blocks[block];
+    if (counters !== undefined) addBlock(target.blocks, block, counters);
+  }
+  if (source.few.length > 0) for (const value of source.few.slice()) add(target, value);
   const into = target.totals;
   const from = source.totals;
   into[COUNT]! += from[COUNT]!;
@@ -191,6 +197,12 @@ export function mergeHistogram(target: Histogram, source: Histogram): void {
   into[MIN] = Math.min(into[MIN]!, from[MIN]!);
   into[MAX] = Math.max(into[MAX]!, from[MAX]!);
   addToSum(into, from[SUM_LOW]!, from[SUM_HIGH]!);
+}
+
+function addBlock(blocks: Blocks, block: number, from: readonly number[]): void {
+  const to = blocks[block];
+  if (to === undefined) blocks[block] = from.slice();
+  else for (let slot = 0; slot < SUB_BUCKETS; slot++) to[slot]! += from[slot]!;
 }
 
 /** Number of all values, including infinite ones. */

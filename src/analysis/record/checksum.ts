@@ -40,13 +40,9 @@ function checksumOf<Cell>(
   tracks: readonly Track<Cell>[],
   integersIn: (cell: Cell) => number[],
 ): number {
-  const totals: number[] = [];
-  for (const track of tracks)
-    for (const cell of track.in(ALL_TIME)) {
-      const integers = integersIn(cell);
-      for (let i = 0; i < integers.length; i++) totals[i] = ((totals[i] ?? 0) + integers[i]!) | 0;
-    }
-  return totalsChecksum(name, totals);
+  const rows = tracks.flatMap((track) => track.in(ALL_TIME).map(integersIn));
+  const totalOf = (_: number, i: number) => rows.reduce((total, row) => (total + row[i]!) | 0, 0);
+  return totalsChecksum(name, rows[0]?.map(totalOf) ?? []);
 }
 
 /** The whole sum can exceed 2^53, and its rounding would then depend on the cells. */

@@ -50,7 +50,8 @@ const ownHistogram = (cell: Durations): Histogram => (cell.histogram ??= createH
 const UNUSED = emptyBatch();
 while (UNUSED.length < BATCH_MAX) UNUSED.push(Number.NaN);
 
-function makeRoom(cell: Durations): void {
+/** Makes room in a batch that is full. */
+export function makeRoom(cell: Durations): void {
   const { batch, size } = cell;
   if (size < (cell.histogram === undefined ? BATCH_MAX : BATCH)) {
     cell.batch = UNUSED.slice(0, 4 * size);

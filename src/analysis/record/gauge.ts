@@ -6,15 +6,15 @@ import { type CellKind, type Clock, type Timeline, Track } from './track.js';
 
 export const GAUGE: CellKind<GaugeCell> = {
   create: () => ({
+    offered: 0,
+    completed: 0,
     busy: 0,
-    waiting: 0,
     present: 0,
     busyMax: 0,
+    waiting: 0,
     queueMax: 0,
     busiestKey: 0,
     spare: 0,
-    offered: 0,
-    completed: 0,
     rejected: 0,
   }),
   merge(into, from) {

@@ -65,18 +65,9 @@ export class MeasureRecorder extends Track<MeasureCell> {
     else this.keep(cell, value, count);
   }
 
-  /** Like {@link add}, for one value at the present instant. It is faster for zeros and ones. */
-  addNow(value: number): void {
-    const { cell } = this;
-    const last = value === 0 || value === 1 ? this.outcomes[value]! : undefined;
-    if (last === undefined || last.cell !== cell || this.clock.now >= this.to || this.listeners.length > 0) {
-      this.add(this.clock.now, value);
-      return;
-    }
-    cell.count++;
-    cell.sum += value;
-    last.bin!.count++;
-    last.bin!.sum += value;
+  /** Whether zeros and ones are counted, and nothing else is done with them. */
+  get countsOutcomes(): boolean {
+    return this.exact >= OUTCOMES_MAX && this.listeners.length === 0;
   }
 
   private countOutcome(cell: MeasureCell, value: 0 | 1, count: number): void {

@@ -27,7 +27,7 @@ const FIRST_CAPACITY = 4;
 
 export class OutageRecorder extends Track<OutageCell> {
   /** A ring with the start and the end of each operation from number `head` up to `count`. Earlier ones no longer matter. */
-  private times = new Float64Array(2 * FIRST_CAPACITY);
+  private times = Array.from({ length: 2 * FIRST_CAPACITY }, () => Infinity);
   private mask = FIRST_CAPACITY - 1;
   private head = 0;
   private count = 0;
@@ -42,25 +42,39 @@ export class OutageRecorder extends Track<OutageCell> {
   /** Returns the number of an operation that begins now. */
   begin(): number {
     if (this.count - this.head > this.mask) this.grow();
+    const { times } = this;
     const place = (this.count & this.mask) << 1;
-    this.times[place] = this.clock.now;
-    this.times[place + 1] = Infinity;
+    times[place] = this.clock.now;
+    times[place | 1] = Infinity;
     return this.count++;
   }
 
   end(number: number, isResponse: boolean): void {
+    const { times, mask, count, last } = this;
     const { now } = this.clock;
     let { head } = this;
-    if (number >= head) this.times[((number & this.mask) << 1) + 1] = now;
-    if (!isResponse) return;
-    const since = head < this.count ? Math.max(this.last, this.startOf(head)) : now;
+    // An operation is ignored if one that started later has succeeded.
+    let overtaken = -1;
+    if (number >= head) {
+      overtaken = times[(number & mask) << 1]!;
+      times[((number & mask) << 1) | 1] = now;
+    }
+    if (isResponse === false) return;
+    // No outage can have begun before the last success.
+    if (now >= this.to || last < this.from || now - last > this.cell.longest) this.examine();
+    this.last = now;
+    for (; head < count; head++) {
+      const place = (head & mask) << 1;
+      if (times[place | 1]! > now && times[place]! >= overtaken) break;
+    }
+    this.head = head;
+  }
+
+  private examine(): void {
+    const { now } = this.clock;
+    const since = this.head < this.count ? Math.max(this.last, this.startOf(this.head)) : now;
     if (this.last < 0) this.startUp = this.current();
     else if (now >= this.to || since < this.from || now - since > this.cell.longest) this.keep();
-    this.last = now;
-    // An operation is ignored if one that started later has succeeded.
-    const overtaken = number >= head ? this.startOf(number) : -1;
-    while (head < this.count && (this.startOf(head) < overtaken || this.endOf(head) <= now)) head++;
-    this.head = head;
   }
 
   private startOf(number: number): Instant {
@@ -74,9 +88,7 @@ export class OutageRecorder extends Track<OutageCell> {
   /** In two copies in a row, each operation is also at its new place. */
   private grow(): void {
     const { times } = this;
-    this.times = new Float64Array(2 * times.length);
-    this.times.set(times);
-    this.times.set(times, times.length);
+    this.times = times.concat(times);
     this.mask = times.length - 1;
   }
 

@@ -61,17 +61,30 @@ export class SliceRecorder extends Track<Slices> {
   add(at: Instant, value: number, count: number): void {
     if (count !== 1) this.flush().at(at).add(at, value, count);
     else {
-      this.pending[2 * this.size] = at;
-      this.pending[2 * this.size + 1] = value;
-      if (++this.size === PENDING_MAX) this.flush();
+      const { pending } = this;
+      const place = this.size++ << 1;
+      pending[place] = at;
+      pending[place | 1] = value;
+      if (this.size === PENDING_MAX) this.flush();
     }
   }
 
   flush(): this {
     const { pending, size } = this;
-    for (let i = 0; i < size; i++) {
+    for (let i = 0; i < size; ) {
       const at = pending[2 * i]!;
-      (at >= this.from && at < this.to ? this.cell : this.at(at)).add(at, pending[2 * i + 1]!, 1);
+      const value = pending[2 * i + 1]!;
+      const slices = at >= this.from && at < this.to ? this.cell : this.at(at);
+      const first = i++;
+      // Equal values in a row count together, such as the successes of an availability. Only whole numbers have an exact sum.
+      if (i < size && pending[2 * i + 1] === value && (value | 0) === value) {
+        const slice = slices.sliceOf(at);
+        const from = slices.startOf(slice) + 1;
+        const to = slice < 0 ? from : slices.startOf(slice + 1) - 1;
+        while (i < size && pending[2 * i + 1] === value && pending[2 * i]! >= from && pending[2 * i]! < to)
+          i++;
+      }
+      slices.add(at, value, i - first);
     }
     this.size = 0;
     return this;
@@ -120,9 +133,13 @@ export class Slices {
     this.origin = options.origin ?? from;
     this.skipped = this.numberOf(from);
     this.length = to > from ? this.numberOf(to - 1) + 1 - this.skipped : 0;
-    const column = () => new Float64Array(this.length);
-    [this.count, this.failed, this.beyond, this.sum] = [column(), column(), column(), column()];
-    [this.min, this.max] = [column().fill(Infinity), column().fill(-Infinity)];
+    const { length } = this;
+    this.count = new Float64Array(length);
+    this.failed = new Float64Array(length);
+    this.beyond = new Float64Array(length);
+    this.sum = new Float64Array(length);
+    this.min = new Float64Array(length).fill(Infinity);
+    this.max = new Float64Array(length).fill(-Infinity);
     this.bits = bits;
     this.buckets = around === undefined ? 0 : OCTAVES << bits;
     this.lowestOctave = (highWord(Math.abs(around || 1)) >> 20) - OCTAVES / 2;

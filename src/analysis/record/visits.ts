@@ -54,6 +54,14 @@ export class VisitRecorder extends Track<VisitCell> {
     super(timeline, VISITS);
   }
 
+  current(): VisitCell {
+    return this.clock.now < this.to ? this.cell : this.at(this.clock.now);
+  }
+
+  get isWatched(): boolean {
+    return this.listeners.length > 0;
+  }
+
   served(visit: Visit): void {
     const { arrivedAt } = visit;
     const cell = arrivedAt >= this.from && arrivedAt < this.to ? this.cell : this.at(arrivedAt);
@@ -66,9 +74,8 @@ export class VisitRecorder extends Track<VisitCell> {
 
   /** Like {@link served}, for a job that knows its wait. That is `undefined` if it found a free server. */
   ended({ arrivedAt, waited }: { readonly arrivedAt: Instant; readonly waited: Duration | undefined }): void {
-    const { cell } = this;
     const sojourn = this.clock.now - arrivedAt;
-    if (arrivedAt < this.from || arrivedAt >= this.to || this.listeners.length > 0) {
+    if (this.isWatched) {
       this.served({
         class: this.jobClass,
         arrivedAt,
@@ -77,6 +84,7 @@ export class VisitRecorder extends Track<VisitCell> {
       });
       return;
     }
+    const cell = arrivedAt >= this.from && arrivedAt < this.to ? this.cell : this.at(arrivedAt);
     addDuration(cell, sojourn);
     if (waited === undefined) return;
     cell.delayed++;
@@ -107,10 +115,15 @@ export class VisitRecorder extends Track<VisitCell> {
 
   /** A job of any class is still present when the run is read. */
   unfinished(visit: Visit): void {
-    const cell = this.at(visit.arrivedAt);
-    cell.unfinished++;
-    cell.unservedTime += this.clock.now - visit.arrivedAt;
+    this.unfinishedSince(visit.arrivedAt);
     this.tell(visit, 'present');
+  }
+
+  /** The same, without telling the listeners. */
+  unfinishedSince(arrivedAt: Instant): void {
+    const cell = this.at(arrivedAt);
+    cell.unfinished++;
+    cell.unservedTime += this.clock.now - arrivedAt;
   }
 
   private tell(...event: Parameters<VisitListener>): void {

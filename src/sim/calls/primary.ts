@@ -92,7 +92,8 @@ function withReplicas(writes: Balancer, primary: () => NodeId, policy: Policy, p
   };
   const healthy = (except?: NodeId): NodeId | undefined => {
     const writer = primary();
-    for (const tier of tiers) {
+    for (let k = 0; k < tiers.length; k++) {
+      const tier = tiers[k]!;
       for (let i = 0; i < tier.length; i++) {
         const member = tier[turn++ % tier.length]!;
         if (member !== writer && member !== except && admits(member)) return member;

@@ -20,6 +20,7 @@ export interface DirectSender extends Sender {
   readonly flow: FlowRecorder;
   readonly timeout: Duration;
   promote(request: Request): Attempt;
+  expire(request: Request): void;
 }
 
 const routeOf = ({ sender }: Request) => sender as DirectSender;
@@ -111,7 +112,7 @@ export class DirectCalls {
 
   private expire(request: Request): void {
     request.timeoutSeq = UNLISTED;
-    this.timeouts.expire(routeOf(request).promote(request));
+    routeOf(request).expire(request);
   }
 
   /** The timeout event of a request now belongs to its attempt. */

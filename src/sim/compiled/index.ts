@@ -29,4 +29,5 @@ export {
 } from './request.js';
 export type { Behaviour, Server } from './server.js';
 export type { Station } from './station.js';
+export { Tally } from './tally.js';
 export { Task } from './task.js';

@@ -35,6 +35,8 @@ export class Job implements Event {
   seq = 0;
   next: Event | undefined = undefined;
 
+  readonly jobs: Jobs;
+  request: Request;
   /** If it is set, `request` has no meaning. */
   chore: Chore | undefined = undefined;
   /** The station of its work, and the arrival there. */
@@ -53,10 +55,9 @@ export class Job implements Event {
   /** That of its node. It ends with a crash. */
   private readonly incarnation: number;
 
-  constructor(
-    readonly jobs: Jobs,
-    public request: Request,
-  ) {
+  constructor(jobs: Jobs, request: Request) {
+    this.jobs = jobs;
+    this.request = request;
     this.incarnation = jobs.node.incarnation;
   }
 
@@ -66,12 +67,12 @@ export class Job implements Event {
 
   /** With a station, its work there ends. Without one, it begins: it has got its thread, or is a new branch. */
   run(): void {
-    const { node, world } = this.jobs;
+    const { node } = this.jobs;
     if (this.incarnation !== node.incarnation) return;
     const { station } = this;
-    if (station !== undefined && !station.worked(this)) return;
+    if (station !== undefined && station.worked(this) === false) return;
     if (node.plain === true && this.chore === undefined) this.proceed(station === undefined);
-    else world.callback(node, this.takeRest(station === undefined));
+    else this.jobs.world.callback(node, this.takeRest(station === undefined));
   }
 
   private takeRest(begins: boolean): () => void {

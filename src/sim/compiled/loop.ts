@@ -7,6 +7,7 @@
 
 import { cellAt } from '../../analysis/record/grid.js';
 import type { Timeline } from '../../analysis/record/track.js';
+import { objectList } from '../../kernel/collect.js';
 import { Kernel } from '../../kernel/kernel.js';
 import type { EventQueue } from '../../kernel/queue.js';
 import type { Duration, Instant } from '../../kernel/time.js';
@@ -19,11 +20,14 @@ export class Action implements Event {
   seq = 0;
   next: Event | undefined = undefined;
 
+  private readonly act: () => void;
+  readonly isMessage: boolean;
+
   /** @param isMessage whether it counts as a message on its way */
-  constructor(
-    private readonly act: () => void,
-    readonly isMessage = false,
-  ) {}
+  constructor(act: () => void, isMessage = false) {
+    this.act = act;
+    this.isMessage = isMessage;
+  }
 
   run(): void {
     this.act();
@@ -38,7 +42,10 @@ const EVENTS_PER_BUCKET = 4;
 export class Loop extends Kernel {
   /** Changes when a cell of the record ends or is read. Until then, a writer may keep that cell. */
   epoch = 0;
+  epochStart: Instant = -0;
   private epochEnd: Instant = Number.NEGATIVE_INFINITY;
+  /** These are flushed before a cell ends, before an event of the kernel, and before the loop returns. */
+  readonly tallies = objectList<{ flush(): void }>();
   private timeline: Timeline | undefined = undefined;
   /** A list of messages that arrive in the order in which they were sent, as all do if the latency is constant. */
   private firstInOrder: Event | undefined = undefined;
@@ -136,7 +143,18 @@ export class Loop extends Kernel {
   }
 
   override run(until: Instant, maxEvents = Infinity): ReturnType<Kernel['run']> {
-    const lastEvent = this.events + maxEvents;
+    try {
+      return this.runEvents(until, this.events + maxEvents);
+    } finally {
+      this.flush();
+    }
+  }
+
+  private flush(): void {
+    while (this.tallies.length > 0) this.tallies.pop()!.flush();
+  }
+
+  private runEvents(until: Instant, lastEvent: number): ReturnType<Kernel['run']> {
     this.stopping = false;
     while (this.events < lastEvent) {
       if (!this.stepWithChecks(until)) return 'done';
@@ -189,9 +207,12 @@ export class Loop extends Kernel {
     const isInOrder = this.isInOrderFirst();
     const near = isInOrder ? this.inOrderAt : wheel.at;
     const at = Math.min(near, others.at, control.at, until);
+    if (at >= this.epochEnd || at === control.at) this.flush();
     if (at >= this.epochEnd) {
+      const cell = cellAt(this.timeline!, at);
       this.epoch++;
-      this.epochEnd = this.timeline!.borders[cellAt(this.timeline!, at) + 1] ?? Infinity;
+      this.epochStart = this.timeline!.borders[cell]!;
+      this.epochEnd = this.timeline!.borders[cell + 1] ?? Infinity;
     }
     const nearSeq = near === at ? seqOf(isInOrder ? this.firstInOrder : wheel.first) : Infinity;
     const seq = others.at === at ? Math.min(nearSeq, others.seq) : nearSeq;

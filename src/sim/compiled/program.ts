@@ -84,7 +84,7 @@ export class Instruction {
   testsResult = false;
   /** `work`: where, and for how long. `end`: a uniform number, unless it always ends. */
   station: Station | undefined = undefined;
-  draw: (() => number) | undefined = undefined;
+  draws: ReadAhead | undefined = undefined;
   time: Duration | undefined = undefined;
   /** `call`: the callee, the route once it is known, and the operation unless it is that of the request. */
   callee: Callee | undefined = undefined;
@@ -110,7 +110,8 @@ export class Instruction {
 /** Where a request begins, and the operation that its calls inherit. */
 class Entry {
   constructor(
-    readonly requested: Op | undefined,
+    /** The index of the request's operation. */
+    readonly requested: number,
     readonly first: Instruction | undefined,
     readonly op: Op,
   ) {}
@@ -121,7 +122,7 @@ export class Program {
   private readonly routed: Instruction[] = [];
   private readonly entries = byIndex<Entry>();
   /** That of the last request. The next one usually has the same operation. */
-  last = new Entry(undefined, undefined, undefined as never);
+  last = new Entry(-1, undefined, undefined as never);
 
   /** @param param the parameter that has the steps */
   constructor(
@@ -175,8 +176,12 @@ export class Program {
     if (handler !== undefined && !lowered.has(handler.operation))
       lowered.set(handler.operation, this.sequence(handler.steps, namer(handler.operation))(undefined));
     const entry = handler
-      ? new Entry(op, lowered.get(handler.operation), tier.op(handler.f))
-      : new Entry(op, create('end', '', { isStep: false, failure: failure(`no operation ${op.name}`) }), op);
+      ? new Entry(op.index, lowered.get(handler.operation), tier.op(handler.f))
+      : new Entry(
+          op.index,
+          create('end', '', { isStep: false, failure: failure(`no operation ${op.name}`) }),
+          op,
+        );
     return putAt(this.entries, op.index, entry);
   }
 
@@ -199,8 +204,11 @@ export class Program {
       case 'compute':
       case 'wait': {
         const station = this.server.station(kind === 'compute' ? 'cores' : 'waits');
-        const { constant, of, bind } = compileDraw(step.time);
-        return plain('work', constant ? { station, time: of(0) } : { station, draw: bind(stream) });
+        const { constant, of, ofAll = eachBy(of) } = compileDraw(step.time);
+        return plain(
+          'work',
+          constant ? { station, time: of(0) } : { station, draws: new ReadAhead(stream, ofAll) },
+        );
       }
       case 'call':
         return plain('call', { callee: this.membersOf(step.group), op: this.opOf(step) });
@@ -227,9 +235,8 @@ export class Program {
         };
       }
       case 'fail': {
-        const draws = new ReadAhead(stream);
-        const draw = step.share === 1 ? undefined : () => draws.batch[draws.next()]!;
-        return plain('end', { draw, amounts: [step.share], failure: failure('internal error') });
+        const draws = step.share === 1 ? undefined : new ReadAhead(stream);
+        return plain('end', { draws, amounts: [step.share], failure: failure('internal error') });
       }
       case 'respond':
         return plain('end', { failure: step.ok ? undefined : { ok: false, status: 'no', error: 'no' } });
@@ -266,6 +273,10 @@ type Namer = (step: Step) => string;
 
 const create = (opcode: Opcode, name: string, fields: Partial<Instruction>): Instruction =>
   Object.assign(new Instruction(opcode, name), fields);
+
+const eachBy = (convert: (uniform: number) => number) => (batch: number[]) => {
+  for (let i = 0; i < batch.length; i++) batch[i] = convert(batch[i]!);
+};
 
 function namer(operation: string): Namer {
   const seen = new Map<string, number>();

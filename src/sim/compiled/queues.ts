@@ -2,7 +2,10 @@
 
 import type { Instant } from '../../kernel/time.js';
 
-/** A request or a job is its own event, and its own entry in a list of events or of waiters. */
+/**
+ * A request or a job is its own event, and its own entry in a list of events or of waiters.
+ * Each class begins with these three fields, so that V8 reads them with one instruction.
+ */
 export interface Event {
   at: Instant;
   seq: number;

@@ -94,6 +94,9 @@ export class Request implements Packet, Event {
   seq = 0;
   next: Event | undefined = undefined;
 
+  sender: Sender;
+  server: Receiver;
+  op: Op;
   id = 0;
   key: Json | undefined = undefined;
   value: Json = null;
@@ -117,11 +120,11 @@ export class Request implements Packet, Event {
   /** The `seq` of its timeout event, or else `UNLISTED` or `RECENT`; see `direct.ts`. */
   timeoutSeq = UNLISTED;
 
-  constructor(
-    public sender: Sender,
-    public server: Receiver,
-    public op: Op,
-  ) {}
+  constructor(sender: Sender, server: Receiver, op: Op) {
+    this.sender = sender;
+    this.server = server;
+    this.op = op;
+  }
 
   get isMessage(): true {
     return true;

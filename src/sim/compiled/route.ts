@@ -6,13 +6,16 @@
  * have by then. Retries, timeouts, resets and fallbacks therefore exist only in `sim/calls/`.
  */
 
+import { makeRoom } from '../../analysis/record/durations.js';
 import type { FlowRecorder } from '../../analysis/record/flow.js';
+import type { FlowCell } from '../../analysis/record/time-series.js';
 import type { Json } from '../../kernel/json.js';
 import type { Duration } from '../../kernel/time.js';
 import type { NodeId, Policy } from '../../model/index.js';
 import { DEPTH_MAX } from '../calls/calls.js';
 import { type ConnectionPool, FREE } from '../calls/connection/pool.js';
 import { Attempt, type Edge, Operation } from '../calls/edge.js';
+import { noReply, TIMEOUT } from '../calls/engine.js';
 import { type Identity, joinTokens } from '../calls/identity.js';
 import { FixedPool } from '../calls/limit.js';
 import { requestOf } from '../calls/request.js';
@@ -27,7 +30,12 @@ import type { Endpoint, Tier } from './tier.js';
 /** In a group of one, these draw no random number and have no state that a direct call would change. */
 const STATELESS_FOR_ONE = ['sticky', 'round-robin', 'pinned', 'hash', 'by-key', 'primary'];
 
+const TIMED_OUT = noReply('unknown', TIMEOUT, 'timeout');
+
 export class Route implements DirectSender {
+  /** The current cell of `flow`, if the epoch is that of the loop. */
+  private cell: FlowCell | undefined = undefined;
+  private epoch = -1;
   readonly from: NodeId;
   readonly flow: FlowRecorder;
   readonly timeout: Duration;
@@ -41,6 +49,8 @@ export class Route implements DirectSender {
   private readonly isDirectWithoutGates: boolean;
   /** Set if the policy is just a pool whose connections cost nothing. A call that finds a free slot is direct. */
   private readonly pool: FixedPool<unknown> | undefined;
+  /** Whether it is the route of a client whose policy does nothing after a timeout. */
+  private readonly endsAtTimeout: boolean;
   private readonly policy: Policy;
   private readonly mayCallItself: boolean;
   /** What the balancer sees of a call. */
@@ -81,6 +91,12 @@ export class Route implements DirectSender {
       !isFixed ||
       (!this.only && (balancer.sent ?? balancer.prefer ?? balancer.ended) !== undefined);
     this.pool = isOpen && isFree && !hasOthers && pool instanceof FixedPool ? pool : undefined;
+    this.endsAtTimeout =
+      node.group.model === undefined &&
+      this.isAlwaysDirect &&
+      (balancer.failed ?? balancer.ended) === undefined &&
+      policy.attempts === 1 &&
+      policy.fallback.kind === 'none';
     this.policy = policy;
     this.mayCallItself = group === node.group;
     this.spec = { f: op.name, key: undefined, value: null };
@@ -114,7 +130,7 @@ export class Route implements DirectSender {
     request.tokens = tokens;
     request.caller = caller;
     request.dueAt = now;
-    const cell = this.flow.current();
+    const cell = this.epoch === tier.loop.epoch ? this.cell! : this.openCell();
     cell.due++;
     cell.attempts++;
     cell.sent++;
@@ -124,13 +140,14 @@ export class Route implements DirectSender {
     if (now + this.timeout < timeouts.earliest) timeouts.wakeAt(now + this.timeout);
     if (identity !== undefined) this.identify(request, identity);
     if (this.isWatched === true) this.sent(request);
-    if (this.mayCallItself === true || !tier.transmitsSimply(request))
+    if (this.mayCallItself === true || tier.transmitsSimply(request) === false)
       tier.transmit(this.from, request.server.id, request);
   }
 
   /** The reply reaches the caller. For an answer, it does what `Calls.reply` does. */
   returned(request: Request): void {
     const { tier } = this;
+    const { loop } = tier;
     const { outcome, seen, caller } = request;
     if (this.node.plain === false || (outcome !== OK && outcome !== KNOWN_NULL && outcome !== DEGRADED)) {
       this.promote(request);
@@ -140,12 +157,23 @@ export class Route implements DirectSender {
     tier.network.delivered++;
     if (this.isWatched === true) this.succeeded(request);
     tier.calls.ledger.completed++;
-    this.flow.end(request, outcome === DEGRADED);
+    if (outcome !== DEGRADED && this.epoch === loop.epoch && request.dueAt >= loop.epochStart) {
+      const cell = this.cell!;
+      if (cell.size === cell.batch.length) makeRoom(cell);
+      cell.batch[cell.size++] = loop.now - request.dueAt;
+      cell.completed++;
+    } else this.flow.end(request, outcome === DEGRADED);
     request.caller = undefined;
     if (request.timeoutSeq >= 0) request.timeoutSeq = UNLISTED;
     if (seen !== undefined) caller!.source.seen = joinTokens(caller!.source.seen, seen);
     caller!.answered(request);
     tier.release(request);
+  }
+
+  private openCell(): FlowCell {
+    this.epoch = this.tier.loop.epoch;
+    this.cell = this.flow.current();
+    return this.cell;
   }
 
   private mayBeDirect({ id, depth, extras }: Request): boolean {
@@ -188,6 +216,24 @@ export class Route implements DirectSender {
     balancer.ended?.(server.id, tier.loop.now - dueAt, tier.loop.now);
     extras?.connection?.pool.giveBack(extras.connection);
     if (this.pool !== undefined) leavePool(tier.calls, this.edge);
+  }
+
+  /** For a client that gives up, it does what `Calls.timedOut` does. An overloaded run consists of little else. */
+  expire(request: Request): void {
+    const { tier, edge, flow } = this;
+    const { caller, dueAt } = request;
+    if (this.endsAtTimeout === false || this.node.plain === false) {
+      tier.calls.timeouts.expire(this.promote(request));
+      return;
+    }
+    request.sender = tier.engineAt(this.from);
+    request.caller = undefined;
+    tier.calls.port.countFailure?.(edge, 'timeout', this.timeout);
+    edge.balancer.avoid?.(request.server.id);
+    flow.attemptFailed(dueAt, TIMEOUT);
+    flow.failed(dueAt);
+    tier.calls.ledger.completed++;
+    caller!.ended(TIMED_OUT, this.op);
   }
 
   promote(request: Request): Attempt {

@@ -4,8 +4,9 @@
  * A station either does work, like cores, or is held, like threads. A request that waits to hold one has no job yet.
  */
 
+import { makeRoom } from '../../analysis/record/durations.js';
 import type { Gauge } from '../../analysis/record/gauge.js';
-import type { GaugeCell } from '../../analysis/record/time-series.js';
+import type { GaugeCell, VisitCell } from '../../analysis/record/time-series.js';
 import type { Visit, VisitRecorder } from '../../analysis/record/visits.js';
 import { objectList } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
@@ -18,7 +19,7 @@ import type { StationPort } from '../world/resource/port.js';
 import { recordedStation } from '../world/resource/station.js';
 import { lengthOfWork, noteSlowed, workTime } from '../world/slowness.js';
 import type { OpenStation } from '../world/stations.js';
-import { byIndex, itemAt, putAt } from './by-index.js';
+import { type ByIndex, byIndex, itemAt, putAt } from './by-index.js';
 import type { Chore, Job, Jobs } from './job.js';
 import type { Loop } from './loop.js';
 import { Request } from './request.js';
@@ -27,10 +28,7 @@ import { Request } from './request.js';
 const MANY = 2 ** 30;
 
 export class Station implements OpenStation {
-  readonly loop: Loop;
-  /** Those of its node, which its `Server` sets. */
-  jobs = undefined as unknown as Jobs;
-  private readonly servers: number;
+  // Each visit reads the first fields.
   private inService = 0;
   private queued = 0;
   private peak = 0;
@@ -39,31 +37,45 @@ export class Station implements OpenStation {
   private since: Instant = -0;
   private epoch = -1;
   private cell: GaugeCell | undefined = undefined;
-  /** Where the visits of requests are recorded, by the index of their operation. */
-  private readonly visitsByOp = byIndex<VisitRecorder>();
-  private awaited: { readonly before: Instant; left(): void } | undefined = undefined;
+  /** The index of the last operation that has left in this epoch, or -1, and the current cell of its visits. */
+  private lastOp = -1;
+  private visitCell: VisitCell | undefined = undefined;
+  /** Those of its node, which its `Server` sets. */
+  jobs = undefined as unknown as Jobs;
+  readonly loop: Loop;
+  private readonly servers: number;
   private readonly spans: TracedJobs | undefined;
+  private readonly node: Node;
+
+  private readonly port: StationPort;
+  readonly name: string;
+  private readonly spec: Resource;
+  /** Where the visits of requests are recorded, by the index of their operation. */
+  private readonly visitsByOp: ByIndex<VisitRecorder>;
+  private awaited: { readonly before: Instant; left(): void } | undefined;
   readonly series: OpenStation['series'];
   readonly gauge: Gauge;
-  private readonly visits = objectList<VisitRecorder>();
+  private readonly visits: VisitRecorder[];
   /** Whether jobs are measured by their operation. */
-  hasClasses = true;
+  hasClasses: boolean;
   /** The queue is a list of jobs that wait to work, or of requests that wait to hold a server. */
-  private first: Job | Request | undefined = undefined;
-  private last: Job | Request | undefined = undefined;
+  private first: Job | Request | undefined;
+  private last: Job | Request | undefined;
 
-  constructor(
-    private readonly port: StationPort,
-    private readonly node: Node,
-    readonly name: string,
-    _index: number,
-    private readonly spec: Resource,
-  ) {
+  constructor(port: StationPort, node: Node, name: string, _index: number, spec: Resource) {
+    this.node = node;
     this.loop = port.kernel as Loop;
     this.servers = Math.min(spec.servers, MANY) | 0;
     this.spans = spec.isInternal
       ? undefined
       : port.spans && new TracedJobs(port.spans, node, port.spans.station(node, name, spec.servers));
+    this.first = this.last = this.awaited = undefined;
+    this.port = port;
+    this.name = name;
+    this.spec = spec;
+    this.visitsByOp = byIndex();
+    this.visits = objectList();
+    this.hasClasses = true;
     ({ series: this.series, gauge: this.gauge } = recordedStation(port.recorder, node, name, spec));
     if (this.series !== undefined) this.visitsOf(undefined);
   }
@@ -72,7 +84,7 @@ export class Station implements OpenStation {
   work(work: Duration, job: Job): void {
     job.arrivedAt = this.loop.now;
     job.waited = undefined;
-    if (this.enter()) this.begin(job, work);
+    if (this.enter() === true) this.begin(job, work);
     else {
       job.at = work;
       this.wait(work, job);
@@ -87,7 +99,7 @@ export class Station implements OpenStation {
 
   /** Asks for a thread or a connection until the job ends. If the request must wait, its job proceeds when it has one. */
   hold(request: Request): Job | undefined {
-    if (!this.enter()) {
+    if (this.enter() === false) {
       request.at = this.loop.now;
       return void this.wait(Infinity, request);
     }
@@ -122,13 +134,15 @@ export class Station implements OpenStation {
   /** Records an arrival, and returns whether it has got a server. */
   private enter(): boolean {
     (this.epoch === this.loop.epoch ? this.integrate() : this.openCell()).offered++;
-    if (this.inService + this.queued === this.peak) {
-      this.peak++;
-      this.port.onNewJob();
-    }
+    if (this.inService + this.queued === this.peak) this.raisePeak();
     if (this.inService >= this.servers) return false;
     this.inService++;
     return true;
+  }
+
+  private raisePeak(): void {
+    this.peak++;
+    this.port.onNewJob();
   }
 
   private wait(work: Duration, waiter: Job | Request): void {
@@ -158,13 +172,19 @@ export class Station implements OpenStation {
 
   /** A job leaves its server, and the next one gets it. */
   private leave(job: Job): void {
-    const cell = this.epoch === this.loop.epoch ? this.integrate() : this.settle();
-    if (this.series !== undefined) {
-      (cell ?? this.gauge.current()).completed++;
-      const known = job.chore === undefined ? itemAt(this.visitsByOp, job.request.op.index) : undefined;
-      (known ?? this.visitsFor(job)).ended(job);
-    }
-    if (this.awaited !== undefined && job.arrivedAt < this.awaited.before) this.awaited.left();
+    const { loop } = this;
+    if (
+      this.epoch === loop.epoch &&
+      job.waited === undefined &&
+      job.chore === undefined &&
+      job.request.op.index === this.lastOp &&
+      job.arrivedAt >= loop.epochStart
+    ) {
+      const visits = this.visitCell!;
+      this.integrate().completed++;
+      if (visits.size === visits.batch.length) makeRoom(visits);
+      visits.batch[visits.size++] = loop.now - job.arrivedAt;
+    } else this.recordVisit(job);
     if (this.spans !== undefined) this.spans.left(job);
     if (this.queued === 0) this.inService--;
     else this.admitNext();
@@ -175,7 +195,7 @@ export class Station implements OpenStation {
     const waiter = this.first!;
     this.first = waiter.next as Job | Request | undefined;
     this.queued--;
-    if (waiter instanceof Request) {
+    if (waiter.isMessage) {
       const job = this.grant(waiter);
       job.askedAt = waiter.at;
       job.waitedToHold = loop.now - waiter.at;
@@ -187,6 +207,23 @@ export class Station implements OpenStation {
   }
 
   // ---- the record
+
+  /** Records any visit, and keeps its cell for the next one if nothing watches them. */
+  private recordVisit(job: Job): void {
+    const { loop, awaited } = this;
+    const cell = this.epoch === loop.epoch ? this.integrate() : this.settle();
+    if (this.series !== undefined) {
+      const op = job.chore === undefined ? job.request.op.index : -1;
+      const visits = (op < 0 ? undefined : itemAt(this.visitsByOp, op)) ?? this.visitsFor(job);
+      (cell ?? this.gauge.current()).completed++;
+      visits.ended(job);
+      if (op !== this.lastOp && job.arrivedAt >= loop.epochStart && !visits.isWatched) {
+        this.lastOp = awaited !== undefined && awaited.before > loop.epochStart ? -1 : op;
+        this.visitCell = visits.current();
+      }
+    }
+    if (awaited !== undefined && job.arrivedAt < awaited.before) awaited.left();
+  }
 
   /** Records the levels up to now, as `Gauge` does within one cell. */
   private integrate(): GaugeCell {
@@ -216,6 +253,7 @@ export class Station implements OpenStation {
   private openCell(): GaugeCell {
     const { onArrival } = this.port.recorder;
     this.settle();
+    this.lastOp = -1;
     if (onArrival === undefined && this.gauge.listeners.length === 0) this.epoch = this.loop.epoch;
     if (this.series !== undefined) onArrival?.('station');
     this.cell = this.gauge.current();
@@ -279,11 +317,17 @@ export class Station implements OpenStation {
   }
 
   crash(): void {
-    this.present((visit, of) => {
+    const holding = this.jobsInService().filter(({ held }) => held === this);
+    for (const each of [
+      ...this.waiters(),
+      ...this.working(),
+      ...holding.sort((a, b) => a.askedAt - b.askedAt),
+    ]) {
+      const visit = this.visitOf(each);
       if (this.series !== undefined) this.visitsOf(visit.class).dropped(visit, 'crash');
       if (this.awaited !== undefined && visit.arrivedAt < this.awaited.before) this.awaited.left();
-      this.spans?.left(of);
-    });
+      this.spans?.left(each);
+    }
     this.settle();
     this.first = this.last = undefined;
     this.inService = this.queued = 0;
@@ -295,17 +339,19 @@ export class Station implements OpenStation {
 
   awaitJobs(before: Instant, left: () => void): number {
     this.awaited = { before, left };
-    let count = 0;
-    this.present(({ arrivedAt }) => {
-      if (arrivedAt < before) count++;
-    });
-    return count;
+    this.lastOp = -1;
+    return this.present().filter((each) => this.arrivalOf(each) < before).length;
   }
 
   /** The reading settles the gauge, and then takes that back. */
   recordUnfinished(): void {
     this.gauge.set(this.inService, this.queued, this.since);
-    if (this.series !== undefined) this.present((visit) => this.visitsOf(undefined).unfinished(visit));
+    if (this.series === undefined) return;
+    const visits = this.visitsOf(undefined);
+    const present = this.present();
+    for (let i = 0; i < present.length; i++)
+      if (visits.isWatched) visits.unfinished(this.visitOf(present[i]!));
+      else visits.unfinishedSince(this.arrivalOf(present[i]!));
   }
 
   occupancy() {
@@ -336,33 +382,44 @@ export class Station implements OpenStation {
   readonly hasFreeServer = unused;
   readonly onTimer = unused;
 
-  private working(): Job[] {
+  private jobsInService(): Job[] {
     return this.inService === 0
       ? []
-      : this.jobs.all.filter(({ station }) => station === this).sort((a, b) => a.order - b.order);
+      : this.jobs.all.filter(({ station, held }) => station === this || held === this);
   }
 
-  /** Reports each job or request that waits or is in service. */
-  private present(report: (visit: Visit, of: Job | Request) => void): void {
-    const { now } = this.loop;
-    const visit = (of: Job | Request, arrivedAt: Instant, waited: Duration | undefined) =>
-      report(
-        {
-          class: this.classOf(of),
-          arrivedAt,
-          delayed: waited !== undefined,
-          served: now - arrivedAt - (waited ?? 0),
-        },
-        of,
-      );
-    const holding = this.inService === 0 ? [] : this.jobs.all.filter(({ held }) => held === this);
-    for (let each = this.first; each !== undefined; each = each.next as typeof each) {
-      const arrivedAt = each instanceof Request ? each.at : each.arrivedAt;
-      visit(each, arrivedAt, now - arrivedAt);
-    }
-    for (const job of this.working()) visit(job, job.arrivedAt, job.waited);
-    for (const job of holding.sort((a, b) => a.askedAt - b.askedAt))
-      visit(job, job.askedAt, job.waitedToHold);
+  private working(): Job[] {
+    return this.jobsInService()
+      .filter(({ station }) => station === this)
+      .sort((a, b) => a.order - b.order);
+  }
+
+  private waiters(): (Job | Request)[] {
+    const all = objectList<Job | Request>();
+    for (let each = this.first; each !== undefined; each = each.next as typeof each) all.push(each);
+    return all;
+  }
+
+  private present(): (Job | Request)[] {
+    return this.waiters().concat(this.jobsInService());
+  }
+
+  private arrivalOf(each: Job | Request): Instant {
+    return each.isMessage ? each.at : each.held === this ? each.askedAt : each.arrivedAt;
+  }
+
+  /** The visit so far of a job or a request that is present. */
+  private visitOf(each: Job | Request): Visit {
+    const arrivedAt = this.arrivalOf(each);
+    const time = this.loop.now - arrivedAt;
+    const isWaiting = each.isMessage || (each.held !== this && each.station !== this);
+    const waited = isWaiting ? time : each.held === this ? each.waitedToHold : each.waited;
+    return {
+      class: this.classOf(each),
+      arrivedAt,
+      delayed: waited !== undefined,
+      served: time - (waited ?? 0),
+    };
   }
 }
 

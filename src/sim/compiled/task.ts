@@ -70,12 +70,14 @@ export class Task extends Job implements Caller {
     let at = this.step;
     if (begins === true && this.fork === undefined) {
       const { last } = this.program;
-      ({ first: at, op: this.op } = last.requested === request.op ? last : this.program.entryOf(request.op));
+      ({ first: at, op: this.op } =
+        last.requested === request.op.index ? last : this.program.entryOf(request.op));
     }
     for (; at !== undefined; at = this.step) {
       if ((this.isOpen === true || request.extras !== undefined) && at.isStep && this.endsBefore(at)) break;
       this.step = at.next;
-      if (at.station !== undefined) at.station.work(at.time ?? at.draw!(), this);
+      if (at.station !== undefined)
+        at.station.work(at.draws === undefined ? at.time! : at.draws.take(), this);
       else if (at.callee !== undefined) this.call(at);
       else if (at.opcode === 'fork') this.split(at);
       else {
@@ -107,7 +109,7 @@ export class Task extends Job implements Caller {
         if (last === MISSING) this.step = at.targets[0];
         return;
       case 'end':
-        if (at.draw !== undefined && at.draw() >= at.amounts[0]!) return;
+        if (at.draws !== undefined && at.draws.take() >= at.amounts[0]!) return;
         if (at.failure !== undefined) this.failWith(at.failure);
         this.step = undefined;
         return;
@@ -138,7 +140,7 @@ export class Task extends Job implements Caller {
 
   private finish(): void {
     const { server, request, fork, isOpen } = this;
-    server.addTasks(-1);
+    server.tasks--;
     if (fork !== undefined) {
       if (--fork.open === 0) fork.parent.join(fork.branches);
       return;
@@ -172,7 +174,8 @@ export class Task extends Job implements Caller {
   private call(at: Instruction): void {
     const { request } = this;
     const op = at.op ?? this.op!;
-    const route = at.route !== undefined && at.route.op === op ? at.route : this.program.routeOf(at, op);
+    const route =
+      at.route !== undefined && at.route.op.index === op.index ? at.route : this.program.routeOf(at, op);
     const own = request.identity;
     route.call(
       this,

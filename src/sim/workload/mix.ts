@@ -79,19 +79,20 @@ export class Mix {
     const { kinds } = this;
     if (kinds.length === 1) return kinds[0]!;
     let i = 0;
-    for (let u = this.draws.batch[this.draws.next()]!; i < kinds.length - 1 && u >= kinds[i]!.weight; i++)
-      u -= kinds[i]!.weight;
+    for (let u = this.draws.take(); i < kinds.length - 1 && u >= kinds[i]!.weight; i++) u -= kinds[i]!.weight;
     return kinds[i]!;
   }
 
   nextKey(): number {
+    if (this.taken === this.keys.length) this.drawKeys();
+    return this.keys[this.taken++]!;
+  }
+
+  private drawKeys(): void {
     const { keys } = this;
-    if (this.taken === keys.length) {
-      if (keys.length < this.keysMax) keys.push(0);
-      for (let i = 0; i < keys.length; i++) keys[i] = this.key();
-      this.taken = 0;
-    }
-    return keys[this.taken++]!;
+    if (keys.length < this.keysMax) keys.push(0);
+    for (let i = 0; i < keys.length; i++) keys[i] = this.key();
+    this.taken = 0;
   }
 
   valueFor({ value }: Kind, key: number): Json {

@@ -30,11 +30,11 @@ export class Conditions {
   }
 
   /** A condition was reached in the group. */
-  reached(group: string, condition: string): void {
+  reached(group: string, condition: string, times = 1): void {
     const { last } = this;
     const found = last?.condition === condition && last.group === group ? last : this.find(group, condition);
     this.last = found;
-    found.times += 1;
+    found.times += times;
     if (this.active.length > 0) this.noteFaults(found);
   }
 

@@ -1,7 +1,7 @@
 /** Draws durations from a distribution and a random stream. */
 
 import { cached } from '../../kernel/cached.js';
-import { Exponentials } from '../../kernel/exponentials.js';
+import { Exponentials, toExponential } from '../../kernel/exponentials.js';
 import type { Stream } from '../../kernel/random.js';
 import { wholeNs } from '../../kernel/time.js';
 import { type Distribution, lawOf } from '../../language/distributions/index.js';
@@ -30,7 +30,12 @@ function compile(distribution: Distribution): DrawFactory {
   const { quantile, quantiles } = lawOf(distribution);
   const of = (u: number) => Math.max(0, wholeNs(quantile(u)));
   if (distribution.kind === 'exponential')
-    return { bind: exponential(distribution.mean), of, ofAll: undefined, constant: false };
+    return {
+      bind: exponential(distribution.mean),
+      of,
+      ofAll: toExponential.bind(undefined, distribution.mean),
+      constant: false,
+    };
   const ofAll =
     quantiles &&
     ((batch: number[]) => {
@@ -52,12 +57,8 @@ function oneByOne(of: DrawFactory['of']): DrawFactory['bind'] {
 
 function inBatches(ofAll: (batch: number[]) => void): DrawFactory['bind'] {
   return (stream) => {
-    const values = new ReadAhead(stream);
-    return () => {
-      const at = values.next();
-      if (at === 0) ofAll(values.batch);
-      return values.batch[at]!;
-    };
+    const values = new ReadAhead(stream, ofAll);
+    return () => values.take();
   };
 }
 

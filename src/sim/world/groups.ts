@@ -112,6 +112,14 @@ function nodeFactory(world: ContextPort, group: Group, options: GroupOptions) {
     if (world.topology !== undefined) world.network.sites.push(site?.index ?? 0);
     const ctx = new NodeContext(world, id, group.members, identity);
     const node: Omit<Node, 'persisted'> = {
+      // Every request reads the first fields, so they share a line of the processor's cache.
+      plain: !hasModel,
+      fullSpeed: true,
+      incarnation: 0,
+      listener: undefined,
+      requests: 0,
+      state: undefined,
+      ctx,
       id,
       name,
       group,
@@ -124,18 +132,12 @@ function nodeFactory(world: ContextPort, group: Group, options: GroupOptions) {
       exists: true,
       isListed: true,
       version: FIRST_VERSION,
-      requests: 0,
-      plain: !hasModel,
-      incarnation: 0,
       startedAt: -0,
-      state: undefined,
-      ctx,
       clock: clock(() => world.stream(`clock/${name}`)),
       disk: createDisk(sync.bind(() => world.stream(`disk/${name}`))),
       cpu: undefined,
       memory: undefined,
       gc: undefined,
-      listener: undefined,
       processes: undefined,
       edges: new Map(),
       lastEdge: undefined,
@@ -148,7 +150,6 @@ function nodeFactory(world: ContextPort, group: Group, options: GroupOptions) {
       pausedAt: -0,
       slowBy: [],
       slowness: 1,
-      fullSpeed: true,
       // Initialise with -0, so that V8 stores these fields as doubles from the start (see `clock.ts`).
       worked: -0,
       workedAt: -0,

@@ -41,9 +41,6 @@ interface Measure {
 /** Records `count` equal values that belong to the instant `at`. With `isUndecided`, a duration is the time so far. */
 export type NoteMany = (at: Instant, value: number, count: number, isUndecided?: boolean) => void;
 
-const HASH_OF_0 = hashOfNumber(0);
-const HASH_OF_1 = hashOfNumber(1);
-
 /** Like `MeasureRegistry.report` without its look-ups, for a measure that is not `elapsed`. */
 export class Reporter {
   constructor(
@@ -52,18 +49,19 @@ export class Reporter {
     private readonly clock: Clock,
   ) {}
 
-  report(value: number): void {
+  /** Returns whether further equal values in this cell are only counted, so that they may be reported together. */
+  report(value: number, count = 1): boolean {
     const { registry, measure } = this;
+    const { series } = measure;
     const { now } = this.clock;
     if (registry.taps !== undefined || now < measure.changedAt) {
-      registry.report(measure.series.identity.group, measure.series.identity.name, value);
-      return;
+      registry.report(series.identity.group, series.identity.name, value);
+      return false;
     }
-    registry.checksum =
-      (registry.checksum +
-        (value === 1 ? HASH_OF_1 : Object.is(value, 0) ? HASH_OF_0 : hashOfNumber(value))) |
-      0;
-    measure.series.addNow(value);
+    registry.checksum = (registry.checksum + Math.imul(hashOfNumber(value), count)) | 0;
+    const { countsOutcomes } = series;
+    series.add(now, value, count);
+    return countsOutcomes;
   }
 }
 

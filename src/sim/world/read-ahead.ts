@@ -8,7 +8,11 @@ export class ReadAhead {
   private taken = 1;
   private stream: Stream | undefined = undefined;
 
-  constructor(private readonly create: () => Stream) {}
+  /** @param convert replaces the uniform numbers of each new batch */
+  constructor(
+    private readonly create: () => Stream,
+    private readonly convert?: (batch: number[]) => void,
+  ) {}
 
   /** The index of the stream's next number in `batch`. */
   next(): number {
@@ -16,11 +20,17 @@ export class ReadAhead {
     return this.taken++;
   }
 
+  take(): number {
+    if (this.taken === this.batch.length) this.refill();
+    return this.batch[this.taken++]!;
+  }
+
   private refill(): void {
     this.stream ??= this.create();
     const { batch, stream } = this;
     if (batch.length < BATCH_MAX && !stream.isBranching) batch.push(Number.NaN);
     for (let i = 0; i < batch.length; i++) batch[i] = stream();
+    this.convert?.(batch);
     this.taken = 0;
   }
 }

@@ -25,17 +25,32 @@ export const rendezvous: Algorithm = {
     // If all weights are equal, the logarithm does not change the order.
     const isWeighted = weights.some((weight) => weight !== weights[0]);
     const scores = members.map(() => Number.NaN);
-    const owner = ({ high, low }: Key) => {
+    const scoreAll = ({ high, low }: Key) => {
       for (let member = 0; member < scores.length; member++) {
         const uniform = draw(high, low, hashes[member]!);
         scores[member] = isWeighted ? weights[member]! / -log(uniform) : uniform;
       }
       return highestOf(scores);
     };
-    const order = (key: Key) => byScore(owner(key), scores.slice());
+    const words = Int32Array.from(hashes.flatMap(({ high, low }) => [high, low]));
+    const owner = (key: Key) => (isWeighted ? undefined : leaderOf(key, words)) ?? scoreAll(key);
+    const order = (key: Key) => byScore(scoreAll(key), scores.slice());
     return { members, owner, order };
   },
 };
+
+/** The member whose draw has the highest 30 leading bits, unless there is a tie. No branch depends on the draws. */
+function leaderOf({ high, low }: Key, words: Int32Array): number | undefined {
+  let best = 0;
+  let highest = -1;
+  for (let i = 0; i < words.length; i += 2) {
+    const lead = highest - (mix32(mix32(low ^ words[i + 1]!) ^ high ^ words[i]!) >>> 2);
+    if (lead === 0) return undefined;
+    highest -= lead & (lead >> 31);
+    best ^= (best ^ i) & (lead >> 31);
+  }
+  return best >> 1;
+}
 
 function highestOf(scores: readonly number[]): number {
   let best = 0;

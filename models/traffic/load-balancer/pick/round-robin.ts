@@ -11,6 +11,18 @@ export function roundRobin<S extends Candidate>(servers: readonly S[]): Picker<S
   let turn = 0;
   return {
     pick(allowed) {
+      // A server with the highest weight gets each of its turns, and its credit stays the same.
+      const next = servers[turn % servers.length];
+      if (
+        next !== undefined &&
+        next.weight === cost &&
+        credits[next.index] === 0 &&
+        cost > 0 &&
+        allowed(next)
+      ) {
+        turn++;
+        return next;
+      }
       if (!servers.some(allowed)) return undefined;
       cost ??= servers.reduce((most, { weight }) => Math.max(most, weight), 0);
       for (;;) {
