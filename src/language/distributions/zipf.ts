@@ -73,12 +73,9 @@ function searchIn(cumulative: Float64Array): (u: number) => number {
   return (u) => {
     const cell = Math.floor(u * cells);
     let low = guide[cell]!;
-    let high = guide[cell + 1]!;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (u < cumulative[middle]!) high = middle;
-      else low = middle + 1;
-    }
+    // The processor could not predict a branch on the comparison.
+    for (let length = guide[cell + 1]! - low; length > 0; length >>= 1)
+      low += ((length + 1) >> 1) * +(cumulative[low + ((length - 1) >> 1)]! <= u);
     return low;
   };
 }

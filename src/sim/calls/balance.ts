@@ -256,18 +256,20 @@ function pickFirst(members: readonly NodeId[]): Balancer {
  * Round robin. After a redirect to a leader, later requests for the same type of operation go directly to that leader.
  */
 function roundRobin(members: readonly NodeId[], place: number): Balancer {
-  const leaders = new Map<string, NodeId>();
+  let leaders: Map<string, NodeId> | undefined;
   let turn = place;
   let second = place;
   return {
-    pick: ({ f }) => (leaders.size === 0 ? undefined : leaders.get(f)) ?? members[turn++ % members.length]!,
+    pick: (request) => leaders?.get(request.f) ?? members[turn++ % members.length]!,
     // Vary the retry target. Otherwise the next member in the list would get all the load of a member that is down.
     second: (first) =>
       members[(positionOf(members, first) + 1 + (second++ % (members.length - 1))) % members.length]!,
     next: (member) => memberAfter(members, member),
-    named: (member, { f }) => void leaders.set(f, member),
+    named(member, { f }) {
+      leaders = (leaders ?? new Map()).set(f, member);
+    },
     avoid(member) {
-      for (const [f, leader] of leaders) if (leader === member) leaders.delete(f);
+      if (leaders !== undefined) for (const [f, leader] of leaders) if (leader === member) leaders.delete(f);
     },
   };
 }

@@ -34,7 +34,8 @@ import { type Session, Sessions } from '../workload/sessions.js';
 import { compileDraw } from '../world/draw.js';
 import type { Group, Node } from '../world/node.js';
 import { type ByIndex, byIndex, itemAt, putAt } from './by-index.js';
-import { Action } from './loop.js';
+import { Action, type Loop } from './loop.js';
+import type { Event } from './queues.js';
 import { type Caller, OK, type Op, Request } from './request.js';
 import { Route } from './route.js';
 import type { Tier } from './tier.js';
@@ -91,37 +92,59 @@ const newPending = (group: CompiledClients) => new Pending(group);
 
 const ARRIVALS_MAX = 64;
 
-/** Computes arrivals in batches, which keeps their code out of the processor's cache in between. */
-class Arrivals {
+/** The event of the next arrival. It computes them in batches, which keeps their code out of the processor's cache in between. */
+class Arrivals implements Event {
+  at: Instant = -0;
+  seq = 0;
+  next: Event | undefined = undefined;
+
   private readonly batch = [Number.NaN];
   private taken = 1;
+  private readonly group: CompiledClients;
+  private readonly after: NextArrival;
 
-  constructor(
-    private readonly next: NextArrival,
-    private previous: Instant,
-  ) {}
-
-  /** Returns `Infinity` after the last one. */
-  take(): Instant {
-    if (this.taken === this.batch.length) this.refill();
-    return this.batch[this.taken++]!;
+  constructor(group: CompiledClients, after: NextArrival, from: Instant) {
+    this.group = group;
+    this.after = after;
+    this.batch[0] = from;
   }
 
+  get isMessage(): false {
+    return false;
+  }
+
+  run(): void {
+    this.group.start(undefined);
+    this.schedule();
+  }
+
+  schedule(): void {
+    const { group } = this;
+    if (this.taken === this.batch.length) this.refill();
+    const at = this.batch[this.taken++]!;
+    if (group.isOpenAt(at)) group.loop.after(at - group.loop.now, this);
+  }
+
+  /** All arrivals after the last one are at `Infinity`. */
   private refill(): void {
-    const { batch, next } = this;
-    let { previous } = this;
+    const { batch, after } = this;
+    let previous = batch[batch.length - 1]!;
     if (batch.length < ARRIVALS_MAX) batch.push(Number.NaN);
     for (let i = 0; i < batch.length; i++) {
-      if (previous < Infinity) previous = Math.max(previous, next(previous) ?? Infinity);
+      if (previous < Infinity) previous = Math.max(previous, after(previous) ?? Infinity);
       batch[i] = previous;
     }
-    this.previous = previous;
     this.taken = 0;
   }
 }
 
 export class CompiledClients implements Clients {
-  private readonly limits: Pick<ClientGroup, 'until' | 'maxOperations' | 'maxInFlight'>;
+  readonly loop: Loop;
+  /** Set if the group has any. */
+  private readonly limits: Pick<ClientGroup, 'until' | 'maxOperations' | 'maxInFlight'> | undefined;
+  /** Chooses the client of an arrival. */
+  private readonly pick: (() => number) | undefined = undefined;
+
   private readonly clients: readonly Client[];
   private readonly nodes: Group;
   private readonly regions: ReturnType<typeof regionMetrics>;
@@ -151,7 +174,8 @@ export class CompiledClients implements Clients {
     const { name, count, arrivals, until, maxOperations, maxInFlight } = group;
     const stream = (purpose: string) => world.stream(`workload/${name}/${purpose}`);
     const targets = world.groups.get(group.target)!.members;
-    this.limits = { until, maxOperations, maxInFlight };
+    this.loop = loop;
+    this.limits = Math.min(until, maxOperations, maxInFlight) < Infinity ? { until, maxOperations, maxInFlight } : undefined;
     this.target = targets[0]!;
     this.source = new Request(undefined as never, undefined as never, undefined as never);
     this.source.depth = -1;
@@ -172,8 +196,8 @@ export class CompiledClients implements Clients {
     this.sessions = new Sessions(count, allocate);
     this.firstSeed = firstSeedOf(stream);
     if (arrivals.kind !== 'closed') {
-      const pick = clientPicker(world, this.nodes.members, group.placement, stream('client'));
-      this.arriveFrom(group.from, openLoop(arrivals, stream('arrivals')), pick);
+      if (count > 1) this.pick = clientPicker(world, this.nodes.members, group.placement, stream('client'));
+      new Arrivals(this, openLoop(arrivals, stream('arrivals')), group.from).schedule();
       return;
     }
     this.thinkTime = compileDraw(arrivals.think).bind(() => stream('think'));
@@ -181,43 +205,48 @@ export class CompiledClients implements Clients {
       loop.after(group.from + time, this.clients[i]!.wake);
   }
 
-  private arriveFrom(from: Instant, next: NextArrival, pick: () => number): void {
-    const { clients, limits } = this;
-    const { loop } = this.tier;
-    const arrivals = new Arrivals(next, from);
-    const schedule = () => {
-      const at = arrivals.take();
-      if (at < limits.until && this.started < limits.maxOperations) loop.after(at - loop.now, arrival);
-    };
-    const arrival = new Action(() => {
-      this.start(clients[clients.length === 1 ? 0 : pick()]!);
-      schedule();
-    });
-    schedule();
+  isOpenAt(at: Instant): boolean {
+    const { limits } = this;
+    return limits === undefined ? at < Infinity : at < limits.until && this.started < limits.maxOperations;
   }
 
-  private start(client: Client): void {
-    const { limits, mix, spec, operations } = this;
-    const { world, loop } = this.tier;
-    if (loop.now >= limits.until || this.started >= limits.maxOperations) return;
+  /** Begins an operation of this client, or of any. */
+  start(own: Client | undefined): void {
+    const { limits, mix, spec, source, operations, loop } = this;
+    if (own !== undefined && !this.isOpenAt(loop.now)) return;
+    const { world } = this.tier;
+    const client = own ?? this.clients[this.pick === undefined ? 0 : this.pick()]!;
     const kind = mix.nextKind();
     const key = mix.nextKey();
-    const named = itemAt(this.named, kind.index) ?? this.addNamed(kind);
-    spec.f = named.op.name;
+    const value = mix.valueFor(kind, key);
+    const { op, part, needsIdentity } = itemAt(this.named, kind.index) ?? this.addNamed(kind);
+    spec.f = op.name;
     spec.key = key;
-    spec.value = mix.valueFor(kind, key);
+    spec.value = value;
     this.started++;
     countOperation?.();
     const session = this.sessions.take(client.number);
-    const part = named.part ?? operations.partOf(spec.f, world.keyClasses.of(key));
-    const pending = operations.beginIn(part, key, client.number) as Pending;
+    const pending = operations.beginIn(part ?? operations.partOf(op.name, world.keyClasses.of(key)), key, client.number) as Pending;
     pending.session = session;
     pending.recorded = this.recorder.invoke(session.number, spec, loop.now, loop.now);
     world.work.onArrival?.(client.node, 1);
     this.regions?.began(client.number, session.number);
     world.recorder.onArrival?.('client');
-    if (this.started - this.ended > limits.maxInFlight) this.shed(client, pending);
-    else this.send(client, pending, named);
+    if (limits !== undefined && this.started - this.ended > limits.maxInFlight) {
+      this.shed(client, pending);
+      return;
+    }
+    // A session sends no tokens, because that of a cache is valid for one operation only.
+    const sequence = ++session.sequence;
+    source.key = key;
+    source.sequence = sequence;
+    source.seen = undefined;
+    const identity =
+      needsIdentity === true
+        ? { session: session.number, sequence, operationSeed: this.firstSeed + this.started }
+        : undefined;
+    const route = itemAt(client.routes, op.index) ?? this.addRoute(client, op);
+    route.call(pending, source, value, identity);
   }
 
   private addNamed({ f, index }: Kind): Named {
@@ -233,26 +262,6 @@ export class CompiledClients implements Clients {
   private shed(client: Client, pending: Pending): void {
     this.tier.world.spans?.calls.shed(client.edge, this.spec.f);
     this.complete(pending, { outcome: 'fail', error: SHED }, null);
-  }
-
-  /** A session sends no tokens, because that of a cache is valid for one operation only. */
-  private send(client: Client, pending: Pending, { op, needsIdentity }: Named): void {
-    const { source, spec } = this;
-    const session = pending.session!;
-    const sequence = ++session.sequence;
-    source.key = spec.key;
-    source.sequence = sequence;
-    source.seen = undefined;
-    const identity =
-      needsIdentity === true
-        ? { session: session.number, sequence, operationSeed: this.firstSeed + this.started }
-        : undefined;
-    (itemAt(client.routes, op.index) ?? this.addRoute(client, op)).call(
-      pending,
-      source,
-      spec.value,
-      identity,
-    );
   }
 
   private addRoute({ routes, node, edge }: Client, op: Op): Route {

@@ -31,13 +31,13 @@ export function promote(request: Request): void {
   if (isDirect(request)) routeOf(request).promote(request);
 }
 
-/** Typed arrays take long to create, so short lists share this one. */
-const SHORT_KEYS = new Float64Array(1024);
+/** Typed arrays take long to create, so all sweeps share this one. */
+let keys = new Float64Array(0);
 
 /** Marks the requests as unlisted, and returns the direct ones in the order of their ids. */
 function takeOpen(recent: readonly Request[]): readonly Request[] {
   const { length } = recent;
-  const keys = length <= SHORT_KEYS.length ? SHORT_KEYS : new Float64Array(length);
+  if (length > keys.length) keys = new Float64Array(2 * length);
   const anyId = recent.find(isDirect)?.id ?? 0;
   let count = 0;
   for (let i = 0; i < length; i++) {

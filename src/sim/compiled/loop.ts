@@ -52,7 +52,8 @@ export class Loop extends Kernel {
   private lastInOrder: Event | undefined = undefined;
   private inOrderAt: Instant = Infinity;
   private readonly wheel = new Wheel();
-  private fitted = { at: -0, events: 0 };
+  private fittedAt: Instant = -0;
+  private fittedEvents = 0;
   /** The events that fit into neither. */
   private readonly others = new Heap<Event>();
   /** The kernel's own events: timeouts, faults and health checks. */
@@ -72,7 +73,7 @@ export class Loop extends Kernel {
   after(delay: Duration, event: Event): void {
     event.at = this.now + delay;
     event.seq = this.seq++;
-    if (!this.wheel.add(event, delay)) this.overflow(event);
+    if (this.wheel.add(event, delay) === false) this.overflow(event);
   }
 
   /** Like {@link after}, but faster if most delays are equal. */
@@ -158,7 +159,7 @@ export class Loop extends Kernel {
     this.stopping = false;
     while (this.events < lastEvent) {
       if (!this.stepWithChecks(until)) return 'done';
-      if (this.events >= this.fitted.events + EVENTS_PER_FITTING) this.fitWheel();
+      if (this.events >= this.fittedEvents + EVENTS_PER_FITTING) this.fitWheel();
       this.horizon = this.stopping
         ? -Infinity
         : Math.min(this.others.at, this.control.at, this.epochEnd, until);
@@ -226,9 +227,10 @@ export class Loop extends Kernel {
 
   /** Changes the width of the buckets if it is off by more than a factor of two. */
   private fitWheel(): void {
-    const { wheel, fitted, now, events } = this;
-    const width = (EVENTS_PER_BUCKET * (now - fitted.at)) / (events - fitted.events);
-    this.fitted = { at: now, events };
+    const { wheel, now, events } = this;
+    const width = (EVENTS_PER_BUCKET * (now - this.fittedAt)) / (events - this.fittedEvents);
+    this.fittedAt = now;
+    this.fittedEvents = events;
     if (width <= 2 * wheel.width && wheel.width <= 2 * width) return;
     for (const event of wheel.clear()) this.overflow(event);
     wheel.setWidth(width);

@@ -110,8 +110,6 @@ export class Instruction {
 /** Where a request begins, and the operation that its calls inherit. */
 class Entry {
   constructor(
-    /** The index of the request's operation. */
-    readonly requested: number,
     readonly first: Instruction | undefined,
     readonly op: Op,
   ) {}
@@ -121,8 +119,6 @@ export class Program {
   private readonly lowered = new Map<string, Instruction | undefined>();
   private readonly routed: Instruction[] = [];
   private readonly entries = byIndex<Entry>();
-  /** That of the last request. The next one usually has the same operation. */
-  last = new Entry(-1, undefined, undefined as never);
 
   /** @param param the parameter that has the steps */
   constructor(
@@ -154,8 +150,7 @@ export class Program {
   }
 
   entryOf(op: Op): Entry {
-    this.last = itemAt(this.entries, op.index) ?? this.addEntry(op);
-    return this.last;
+    return itemAt(this.entries, op.index) ?? this.addEntry(op);
   }
 
   needsIdentity(op: Op): boolean {
@@ -176,10 +171,8 @@ export class Program {
     if (handler !== undefined && !lowered.has(handler.operation))
       lowered.set(handler.operation, this.sequence(handler.steps, namer(handler.operation))(undefined));
     const entry = handler
-      ? new Entry(op.index, lowered.get(handler.operation), tier.op(handler.f))
-      : new Entry(
-          op.index,
-          create('end', '', { isStep: false, failure: failure(`no operation ${op.name}`) }),
+      ? new Entry(lowered.get(handler.operation), tier.op(handler.f))
+      : new Entry(create('end', '', { isStep: false, failure: failure(`no operation ${op.name}`) }),
           op,
         );
     return putAt(this.entries, op.index, entry);

@@ -36,6 +36,8 @@ export class Server implements Endpoint {
   private readonly gauge: Gauge;
   private cell: GaugeCell | undefined = undefined;
   private epoch = -1;
+  /** Whether a price or an autoscaler needs each request and its response. An autoscaler says so when it starts. */
+  private isWatched = false;
   /** The ids of its group. */
   private readonly firstMember: NodeId;
   private readonly lastMember: NodeId;
@@ -74,20 +76,19 @@ export class Server implements Endpoint {
     const cell = this.epoch === tier.loop.epoch ? this.cell! : this.cellFor(count);
     cell.offered += count;
     cell.completed++;
-    const needsNoCheck =
+    if (
       request.extras === undefined &&
       request.caller !== undefined &&
       node.listener === undefined &&
-      !this.isWatched;
-    if (needsNoCheck) node.requests++;
-    else if (!this.accepts(request)) return;
+      this.isWatched === false
+    ) node.requests++;
+    else if (this.accepts(request) === false) return;
     request.outcome = null;
     this.behaviour.receive(request);
   }
 
-  /** Whether a price or an autoscaler needs each request and its response. */
-  private get isWatched(): boolean {
-    return this.isBilled === true || this.node.group.responses !== undefined;
+  private get needsResponses(): boolean {
+    return this.isBilled || this.node.group.responses !== undefined;
   }
 
   /** The cell is kept unless something watches each arrival. */
@@ -95,6 +96,7 @@ export class Server implements Endpoint {
     const { world, loop } = this.tier;
     if (world.work.onArrival === undefined) this.epoch = loop.epoch;
     else world.work.onArrival(this.node, count);
+    this.isWatched = this.needsResponses;
     this.cell = this.gauge.current();
     return this.cell;
   }
@@ -134,7 +136,7 @@ export class Server implements Endpoint {
     request.outcome = outcome;
     request.result = value;
     const isPlain = request.extras === undefined && request.caller !== undefined;
-    if (isPlain ? !this.tier.transmitsSimply(request) : this.noteResponse(request))
+    if (isPlain ? this.tier.transmitsSimply(request) === false : this.noteResponse(request))
       this.tier.transmit(this.id, request.from, request);
   }
 
@@ -155,7 +157,7 @@ export class Server implements Endpoint {
       return false;
     }
     this.setAtCallee(request, false);
-    if (this.isWatched) {
+    if (this.needsResponses) {
       const reply = request.reply();
       tier.world.work.responded(node, request.shared, reply.status, reply.error);
       tier.world.observers?.sent(this.id, request.from, reply);

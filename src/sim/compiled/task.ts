@@ -41,6 +41,9 @@ export class Task extends Job implements Caller {
   private readonly server: Server;
   /** The next instruction. */
   private step: Instruction | undefined = undefined;
+  /** The index of the operation of its last request, or -1, and the first instruction for that. */
+  private requested = -1;
+  private first: Instruction | undefined = undefined;
   /** The operation that its calls inherit. */
   private op: Op | undefined = undefined;
   /** Set for a branch. */
@@ -69,9 +72,8 @@ export class Task extends Job implements Caller {
     const { request } = this;
     let at = this.step;
     if (begins === true && this.fork === undefined) {
-      const { last } = this.program;
-      ({ first: at, op: this.op } =
-        last.requested === request.op.index ? last : this.program.entryOf(request.op));
+      if (this.requested !== request.op.index) this.lookUp(request.op);
+      at = this.first;
     }
     for (; at !== undefined; at = this.step) {
       if ((this.isOpen === true || request.extras !== undefined) && at.isStep && this.endsBefore(at)) break;
@@ -87,6 +89,11 @@ export class Task extends Job implements Caller {
       return;
     }
     this.finish();
+  }
+
+  private lookUp(op: Op): void {
+    this.requested = op.index;
+    ({ first: this.first, op: this.op } = this.program.entryOf(op));
   }
 
   /** A failure that the step does not test, or the deadline, ends the request. */
@@ -232,6 +239,7 @@ export class Task extends Job implements Caller {
     for (const first of targets) {
       const branch = this.jobs.take(request) as Task;
       branch.fork = fork;
+      branch.requested = -1;
       branch.op = this.op;
       branch.step = first;
       branch.value = this.value;

@@ -29,33 +29,33 @@ export class ExcerptRecorder implements Recorder {
   /** The excerpt has been given the operations below this number. */
   private kept = 0;
   private count = 0;
+  private readonly around: Instant | undefined;
   private readonly timings: number[] | undefined;
 
   constructor(
     name: string,
     private readonly positions: Positions,
-    private readonly period: Excerpt,
+    period: Excerpt,
     private readonly digest: Digest,
     kinds: OperationKinds,
   ) {
     this.excerpt = createRecorder(name, positions, digest, kinds);
+    this.around = period.around;
     this.timings = period.hasTimings ? [] : undefined;
   }
 
   invoke(session: number, request: RequestSpec, now: Instant, intendedAt: Instant): number {
     this.timings?.push(now, Infinity);
-    if (this.keeps(now)) this.kept = this.excerpt.invoke(session, request, now, intendedAt) + 1;
+    if (this.around !== undefined && this.keeps(now, this.around)) this.kept = this.excerpt.invoke(session, request, now, intendedAt) + 1;
     else {
-      digestRequest(this.digest, request, now);
+      digestRequest(this.digest, request, now | 0);
       this.positions.next++;
     }
     return this.count++;
   }
 
   /** Keeps more operations than a report shows, so that the report can detect that its list is incomplete. */
-  private keeps(now: Instant): boolean {
-    const { around } = this.period;
-    if (around === undefined) return false;
+  private keeps(now: Instant, around: Instant): boolean {
     if (now >= around) return this.after++ <= OPERATIONS_SHOWN;
     if (++this.before > 2 * OPERATIONS_SHOWN) {
       this.excerpt.forget(OPERATIONS_SHOWN);
@@ -75,11 +75,10 @@ export class ExcerptRecorder implements Recorder {
   ): void {
     if (id < this.kept) this.excerpt.complete(id, reported, value, now, node, error, code);
     else {
-      digestResponse(this.digest, reported, value, now);
+      digestResponse(this.digest, reported, value, now | 0);
       this.positions.next++;
     }
-    const isResponse = reported === 'ok' || reported === 'no' || reported === 'degraded';
-    if (isResponse && this.timings !== undefined) this.timings[2 * id + 1] = now - this.timings[2 * id]!;
+    if (this.timings !== undefined && (reported === 'ok' || reported === 'no' || reported === 'degraded')) this.timings[2 * id + 1] = now - this.timings[2 * id]!;
   }
 
   record(): ClientRecord {

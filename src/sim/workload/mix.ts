@@ -31,6 +31,7 @@ export class Mix {
   /** Whether the mix includes `cas` operations, which need the values reported to {@link saw}. */
   readonly compares: boolean;
   private readonly kinds: readonly Kind[];
+  private readonly only: Kind | undefined;
   private readonly draws: ReadAhead;
   private readonly key: () => number;
   /** Keys are drawn in batches, so that the processor overlaps their searches. */
@@ -60,6 +61,7 @@ export class Mix {
               ? 'tombstone'
               : 'new',
     }));
+    this.only = this.kinds.length === 1 ? this.kinds[0] : undefined;
     this.compares = this.kinds.some(({ f }) => f === 'cas');
     this.draws = new ReadAhead(() => stream('operations'));
     const pick = keyPicker(group.keys, stream('keys'));
@@ -76,8 +78,11 @@ export class Mix {
   }
 
   nextKind(): Kind {
+    return this.only ?? this.drawKind();
+  }
+
+  private drawKind(): Kind {
     const { kinds } = this;
-    if (kinds.length === 1) return kinds[0]!;
     let i = 0;
     for (let u = this.draws.take(); i < kinds.length - 1 && u >= kinds[i]!.weight; i++) u -= kinds[i]!.weight;
     return kinds[i]!;

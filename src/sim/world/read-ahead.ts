@@ -30,7 +30,8 @@ export class ReadAhead {
     const { batch, stream } = this;
     if (batch.length < BATCH_MAX && !stream.isBranching) batch.push(Number.NaN);
     for (let i = 0; i < batch.length; i++) batch[i] = stream();
-    this.convert?.(batch);
+    // If V8 inlined this call, it would have no budget left for the arithmetic in it, and would box each number.
+    if (this.convert !== undefined) Reflect.apply(this.convert, undefined, [batch]);
     this.taken = 0;
   }
 }
