@@ -1,9 +1,11 @@
 /** The events that the call engine reports for tracing. An observer must not affect the run. See `src/sim/spans`. */
 import type { NodeId, RequestSpec } from '../../model/message.js';
-import type { Attempt, Operation } from './edge.js';
+import type { Attempt, Edge, Operation } from './edge.js';
 import type { Response } from './outgoing.js';
 
 export interface CallObserver {
+  /** Decides in advance whether a client's operation is traced. If it is, `callBegan` must follow at once, and otherwise not at all. */
+  wants(edge: Edge, f: string): boolean;
   /** A request with this id is sent without waiting for a response. */
   notifies(caller: NodeId, request: RequestSpec, id: number): void;
   callBegan(operation: Operation): void;

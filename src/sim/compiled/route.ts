@@ -176,6 +176,7 @@ export class Route implements DirectSender {
     return this.cell;
   }
 
+  /** The source of a client has a negative depth, and has extras only if the run is traced. */
   private mayBeDirect({ id, depth, extras }: Request): boolean {
     const { pool } = this;
     return (
@@ -183,7 +184,7 @@ export class Route implements DirectSender {
       (pool === undefined ? this.isDirectWithoutGates : pool.taken < pool.size) &&
       depth < DEPTH_MAX &&
       (extras === undefined ||
-        (extras.deadline === undefined && !extras.isTraced && !this.tier.calls.mayRepeat(id)))
+        (depth < 0 ? !this.tier.world.spans!.calls.wants(this.edge, this.op.name) : extras.deadline === undefined && !extras.isTraced && !this.tier.calls.mayRepeat(id)))
     );
   }
 

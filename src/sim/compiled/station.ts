@@ -22,7 +22,7 @@ import type { OpenStation } from '../world/stations.js';
 import { type ByIndex, byIndex, itemAt, putAt } from './by-index.js';
 import type { Chore, Job, Jobs } from './job.js';
 import type { Loop } from './loop.js';
-import { Request } from './request.js';
+import type { Request } from './request.js';
 
 /** Stands for an unlimited number of servers, so that V8 keeps the counts as small integers. */
 const MANY = 2 ** 30;
@@ -267,7 +267,7 @@ export class Station implements OpenStation {
 
   private classOf(of: Job | Request): string | undefined {
     return this.hasClasses
-      ? (of instanceof Request ? of.op : (of.chore ?? of.request.op)).jobClass
+      ? (of.isMessage ? of.op : (of.chore ?? of.request.op)).jobClass
       : undefined;
   }
 
@@ -440,8 +440,11 @@ class TracedJobs {
 
   /** A hold is known by its request, and work by its job. */
   changed(how: 'waits' | 'began', of: Job | Request, work: Duration): void {
-    const id = of instanceof Request ? of.tracedId : (of.chore ?? of.request).tracedId;
-    if (id === undefined) return;
+    const id = of.isMessage ? of.tracedId : (of.chore ?? of.request).tracedId;
+    if (id !== undefined) this.report(how, of, work, id);
+  }
+
+  private report(how: 'waits' | 'began', of: Job | Request, work: Duration, id: number): void {
     if (!this.jobs.has(of)) {
       this.jobs.set(of, { slot: this.slots++, work });
       this.spans.requests.serves(this.node, { id });
@@ -451,7 +454,7 @@ class TracedJobs {
 
   left(of: Job | Request): void {
     if (this.jobs.size === 0) return;
-    const key = of instanceof Request || this.jobs.has(of) ? of : of.request;
+    const key = of.isMessage || this.jobs.has(of) ? of : of.request;
     const job = this.jobs.get(key);
     if (job !== undefined && this.jobs.delete(key)) this.observer.left(job, undefined);
   }

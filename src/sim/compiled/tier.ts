@@ -54,15 +54,15 @@ export class Tier implements Carrier {
   readonly openIds = new Set<number>();
   /** The latency if it is constant, or else -1. */
   private readonly latency: Duration;
-  /** Whether the latency is constant, no message is lost, and none is traced. */
-  private readonly isSimple: boolean;
+  /** Whether the latency is constant, no message is lost, and none will be traced. */
+  private isSimple: boolean;
   /** The first unused request. */
   private free: Request | undefined = undefined;
   private readonly engines = byIndex<Sender>();
   private lastOp: Op | undefined = undefined;
   private readonly ops = new Map<string, Op>();
   /** The messages that stand for packets in the trace. */
-  private readonly traced = new WeakMap<Packet, Message>();
+  private traced = new WeakMap<Packet, Message>();
 
   constructor(
     readonly world: World,
@@ -252,6 +252,9 @@ export class Tier implements Carrier {
     if (now + latency < trace.from) return;
     if (now > trace.to) {
       this.traced.delete(packet);
+      if (this.isSimple || this.latency < 0 || this.isLossy || now <= trace.to + latency) return;
+      this.isSimple = true;
+      this.traced = new WeakMap();
       return;
     }
     const message = packet.message();

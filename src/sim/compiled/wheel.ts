@@ -8,7 +8,7 @@
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Event } from './queues.js';
 
-const BUCKETS = 1024;
+const BUCKETS = 2048;
 const MASK = BUCKETS - 1;
 /** The wheel refuses an event that would follow more than this many in its bucket. */
 const STEPS_MAX = 8;

@@ -31,6 +31,8 @@ export class CallSpans implements CallObserver {
   private readonly calls = new Map<CallSpan, boolean>();
   /** The call whose fallback begins next. */
   private replaced: Operation | undefined = undefined;
+  /** The choice for the operation that begins next. */
+  private chosen: ReturnType<Roots['choose']> = undefined;
 
   constructor(
     private readonly world: WorldView,
@@ -45,6 +47,11 @@ export class CallSpans implements CallObserver {
     if (choice !== undefined) this.visits.expect(id, undefined, choice);
   }
 
+  wants({ caller }: Edge, f: string): boolean {
+    this.chosen = this.roots.choose(this.world.nodes[caller]!, f, true);
+    return this.chosen !== undefined;
+  }
+
   callBegan(operation: Operation): void {
     const { edge, outgoing } = operation;
     const { replaced } = this;
@@ -54,7 +61,8 @@ export class CallSpans implements CallObserver {
     if (above === undefined && (replaced !== undefined || outgoing.parent !== undefined)) return;
     const { f } = outgoing.request;
     const isOperation = above === undefined && node.group.model === undefined && !opensSessions(edge);
-    const choice = above?.choice ?? this.roots.choose(node, f, isOperation);
+    const choice = above?.choice ?? this.chosen ?? this.roots.choose(node, f, isOperation);
+    this.chosen = undefined;
     if (choice === undefined) return;
     const hops = this.hops.edge(node, edge.group);
     const call = new Span('call', f, node, hops.backoff, this.now, above, hops, choice);
