@@ -175,7 +175,10 @@ export class CompiledClients implements Clients {
     const stream = (purpose: string) => world.stream(`workload/${name}/${purpose}`);
     const targets = world.groups.get(group.target)!.members;
     this.loop = loop;
-    this.limits = Math.min(until, maxOperations, maxInFlight) < Infinity ? { until, maxOperations, maxInFlight } : undefined;
+    this.limits =
+      Math.min(until, maxOperations, maxInFlight) < Infinity
+        ? { until, maxOperations, maxInFlight }
+        : undefined;
     this.target = targets[0]!;
     this.source = new Request(undefined as never, undefined as never, undefined as never);
     this.source.depth = -1;
@@ -226,7 +229,11 @@ export class CompiledClients implements Clients {
     this.started++;
     countOperation?.();
     const session = this.sessions.take(client.number);
-    const pending = operations.beginIn(part ?? operations.partOf(op.name, world.keyClasses.of(key)), key, client.number) as Pending;
+    const pending = operations.beginIn(
+      part ?? operations.partOf(op.name, world.keyClasses.of(key)),
+      key,
+      client.number,
+    ) as Pending;
     pending.session = session;
     pending.recorded = this.recorder.invoke(session.number, spec, loop.now, loop.now);
     world.work.onArrival?.(client.node, 1);

@@ -172,9 +172,7 @@ export class Program {
       lowered.set(handler.operation, this.sequence(handler.steps, namer(handler.operation))(undefined));
     const entry = handler
       ? new Entry(lowered.get(handler.operation), tier.op(handler.f))
-      : new Entry(create('end', '', { isStep: false, failure: failure(`no operation ${op.name}`) }),
-          op,
-        );
+      : new Entry(create('end', '', { isStep: false, failure: failure(`no operation ${op.name}`) }), op);
     return putAt(this.entries, op.index, entry);
   }
 

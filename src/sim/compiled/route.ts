@@ -184,7 +184,9 @@ export class Route implements DirectSender {
       (pool === undefined ? this.isDirectWithoutGates : pool.taken < pool.size) &&
       depth < DEPTH_MAX &&
       (extras === undefined ||
-        (depth < 0 ? !this.tier.world.spans!.calls.wants(this.edge, this.op.name) : extras.deadline === undefined && !extras.isTraced && !this.tier.calls.mayRepeat(id)))
+        (depth < 0
+          ? !this.tier.world.spans!.calls.wants(this.edge, this.op.name)
+          : extras.deadline === undefined && !extras.isTraced && !this.tier.calls.mayRepeat(id)))
     );
   }
 

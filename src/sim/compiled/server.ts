@@ -81,7 +81,8 @@ export class Server implements Endpoint {
       request.caller !== undefined &&
       node.listener === undefined &&
       this.isWatched === false
-    ) node.requests++;
+    )
+      node.requests++;
     else if (this.accepts(request) === false) return;
     request.outcome = null;
     this.behaviour.receive(request);

@@ -266,9 +266,7 @@ export class Station implements OpenStation {
   }
 
   private classOf(of: Job | Request): string | undefined {
-    return this.hasClasses
-      ? (of.isMessage ? of.op : (of.chore ?? of.request.op)).jobClass
-      : undefined;
+    return this.hasClasses ? (of.isMessage ? of.op : (of.chore ?? of.request.op)).jobClass : undefined;
   }
 
   private visitsOf(jobClass: string | undefined): VisitRecorder {

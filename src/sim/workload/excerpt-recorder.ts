@@ -46,7 +46,8 @@ export class ExcerptRecorder implements Recorder {
 
   invoke(session: number, request: RequestSpec, now: Instant, intendedAt: Instant): number {
     this.timings?.push(now, Infinity);
-    if (this.around !== undefined && this.keeps(now, this.around)) this.kept = this.excerpt.invoke(session, request, now, intendedAt) + 1;
+    if (this.around !== undefined && this.keeps(now, this.around))
+      this.kept = this.excerpt.invoke(session, request, now, intendedAt) + 1;
     else {
       digestRequest(this.digest, request, now | 0);
       this.positions.next++;
@@ -78,7 +79,8 @@ export class ExcerptRecorder implements Recorder {
       digestResponse(this.digest, reported, value, now | 0);
       this.positions.next++;
     }
-    if (this.timings !== undefined && (reported === 'ok' || reported === 'no' || reported === 'degraded')) this.timings[2 * id + 1] = now - this.timings[2 * id]!;
+    if (this.timings !== undefined && (reported === 'ok' || reported === 'no' || reported === 'degraded'))
+      this.timings[2 * id + 1] = now - this.timings[2 * id]!;
   }
 
   record(): ClientRecord {
