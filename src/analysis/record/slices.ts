@@ -80,7 +80,8 @@ export class SliceRecorder extends Track<Slices> {
       if (i < size && pending[2 * i + 1] === value && (value | 0) === value) {
         const slice = slices.sliceOf(at);
         const from = slices.startOf(slice) + 1;
-        const to = slice < 0 ? from : slices.startOf(slice + 1) - 1;
+        const to =
+          slice >= 0 && Number.isSafeInteger(slices.sum[slice]) ? slices.startOf(slice + 1) - 1 : from;
         while (i < size && pending[2 * i + 1] === value && pending[2 * i]! >= from && pending[2 * i]! < to)
           i++;
       }
