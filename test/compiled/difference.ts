@@ -5,6 +5,8 @@ import { histogramOf } from '../../src/analysis/record/durations.js';
 import type { Durations } from '../../src/analysis/record/time-series.js';
 import type { RunRecord } from '../../src/analysis/run-record.js';
 import { simulateAndFollow } from '../../src/experiment/run/follow.js';
+import { Run } from '../../src/experiment/run/simulate.js';
+import { invariant } from '../../src/kernel/invariant.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { models } from '../support/small-scenario.js';
 
@@ -51,6 +53,16 @@ export function compareEngines(scenario: Scenario, seed: string, isTraced = fals
         ? sides('The first differing operation', ...first)
         : differenceOf(general.rest, compiled.rest, 'record')),
   };
+}
+
+/** Reads one run of each engine for each of the scenarios, which differ only in their rising durations. */
+export function differenceAfterReadings(scenarios: readonly Scenario[], seed: string): string | undefined {
+  const [general, compiled] = (['general', 'auto'] as const).map((engine) => {
+    const run = new Run(scenarios[0]!, models, { seed, engine });
+    return scenarios.map((each) => run.read(each, { seed, engine }).record);
+  });
+  invariant(compiled![0]!.engine.name === 'compiled', 'the scenario compiles');
+  return differenceOf(general!.map(comparable), compiled!.map(comparable), 'readings');
 }
 
 /** The digest comes last, because it says least. */

@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { compareEngines } from './difference.js';
+import { CACHED, scenarioOf, TIMING_OUT } from './shortcuts.js';
 import { readSystem, systems } from './systems.js';
 
 /**
@@ -25,4 +26,13 @@ export function assertEnginesAgree(
   });
   fc.assert(agree, { numRuns: count, seed, unbiased: true, maxSkipsPerRun: 1, endOnFailure: !shrinks });
   return all;
+}
+
+/** Like {@link assertEnginesAgree}, for the systems of `shortcuts.ts`. */
+export function assertShortcutsAgree(): void {
+  for (const text of [CACHED, TIMING_OUT]) {
+    const { difference } = compareEngines(scenarioOf(text), '1');
+    if (difference !== undefined)
+      throw new Error('The engines differ', { cause: new Error(difference + text) });
+  }
 }

@@ -7,15 +7,13 @@ import { expect, test } from 'vitest';
 import { ROOT } from '../support/repository.js';
 
 const SYSTEMS_MAX = 150;
+/** A slip may make its copy loop forever, and the test runner cannot interrupt a synchronous call. */
+const COPY_MS_MAX = 600_000;
 
 /** The file in a folder `compiled/`, a text in it, and its replacement. */
 const SLIPS = {
   'a message loses a tie with work': ['loop', 'seqOf(this.firstInOrder) < seqOf(wheel.first)', 'false'],
-  'simultaneous work ends in reverse order': [
-    'wheel',
-    'next === undefined || at < next.at',
-    'next === undefined || at <= next.at',
-  ],
+  'simultaneous work ends in reverse order': ['wheel', 'next.at <= at', 'next.at < at'],
   'a queue admits one request too many': ['station', 'this.queued < this.spec', 'this.queued <= this.spec'],
   'waiting jobs are not present': ['station', 'time * (inService + queued)', 'time * inService'],
   'a timeout is 1 ns late': ['direct', 'request.dueAt + timeout', 'request.dueAt + timeout + 1'],
@@ -36,12 +34,22 @@ const SLIPS = {
   'distance takes no time': ['tier', 'world.topology === undefined', 'true'],
 } as const;
 
+/** The systems of `shortcuts.ts` catch these. */
+const SLIPS_IN_SHORTCUTS = {
+  'a tally drops what it has held back': ['tally', 'this.record(this.count)', '{}'],
+  'the timeout of a client is not a failed attempt': ['route', 'flow.attemptFailed(dueAt, TIMEOUT);', ''],
+} as const;
+
+const DIFFERENCE = /:\n {2}general: .*\n {2}compiled: /;
+
+const onGenerated = (shrinks: boolean) => `assertEnginesAgree(${SYSTEMS_MAX}, 1, ${shrinks})`;
+
 let copies = 0;
 
 /** Returns the first difference, and the system on its last line. */
 async function failureWith(
   [file, text, slip]: readonly [string, string, string],
-  shrinks = false,
+  check = onGenerated(false),
 ): Promise<string> {
   const outfile = `${ROOT}/out/slips/${process.pid}-${copies++}.mjs`;
   const plant = ({ path }: { path: string }) => {
@@ -66,17 +74,24 @@ async function failureWith(
       },
     ],
   });
-  const script = `import { assertEnginesAgree } from ${JSON.stringify(outfile)};
-    try { assertEnginesAgree(${SYSTEMS_MAX}, 1, ${shrinks}); } catch (error) { console.log(error.cause.message); }`;
+  const script = `import * as property from ${JSON.stringify(outfile)};
+    try { property.${check}; } catch (error) { console.log(error.cause.message); }`;
   try {
-    return execFileSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' }).trim();
+    return execFileSync(process.execPath, ['--input-type=module', '-e', script], {
+      encoding: 'utf8',
+      timeout: COPY_MS_MAX,
+    }).trim();
   } finally {
     rmSync(outfile);
   }
 }
 
 test.each(Object.entries(SLIPS))('it is caught if %s', async (_, slip) => {
-  expect(await failureWith(slip)).toMatch(/:\n {2}general: .*\n {2}compiled: /);
+  expect(await failureWith(slip)).toMatch(DIFFERENCE);
+});
+
+test.each(Object.entries(SLIPS_IN_SHORTCUTS))('it is caught if %s', async (_, slip) => {
+  expect(await failureWith(slip, 'assertShortcutsAgree()')).toMatch(DIFFERENCE);
 });
 
 test('a copy without a slip passes on the same systems', async () => {
@@ -85,7 +100,7 @@ test('a copy without a slip passes on the same systems', async () => {
 
 test('a failure shrinks, and shows the first differing operation', async () => {
   const slip = ['loop', 'const at = this.now + delay;', 'const at = this.now + delay + 1;'] as const;
-  const [found, shrunk] = [await failureWith(slip), await failureWith(slip, true)];
+  const [found, shrunk] = [await failureWith(slip), await failureWith(slip, onGenerated(true))];
   const sizeOf = (failure: string) => failure.split('\n').at(-1)!.length;
   expect(shrunk).toMatch(/^The first differing operation:\n {2}general: {2}\{"id":0,/);
   expect(sizeOf(shrunk)).toBeLessThan(sizeOf(found) / 2);

@@ -1,0 +1,31 @@
+/** Both engines agree where the compiled tier keeps a cell, holds observations back, or bypasses the call engine. */
+
+import { expect, test } from 'vitest';
+import { simulateAndFollow } from '../../src/experiment/run/follow.js';
+import { models } from '../support/small-scenario.js';
+import { compareEngines, differenceAfterReadings } from './difference.js';
+import { assertShortcutsAgree } from './property.js';
+import { CACHED, scenarioOf, TIMING_OUT } from './shortcuts.js';
+
+const EQUAL = { engine: { name: 'compiled' }, difference: undefined };
+
+test('the systems that catch slips agree without one', () => {
+  expect(assertShortcutsAgree).not.toThrow();
+});
+
+test('the hits of a cache are complete in each reading of a run that goes on', () => {
+  const scenarios = ['853ms', '1s'].map((duration) => scenarioOf(CACHED, { duration }));
+  expect(differenceAfterReadings(scenarios, '1')).toBeUndefined();
+});
+
+test.each(['sticky', 'round-robin'])('a client with the balance %s times out alike', (balance) => {
+  expect(compareEngines(scenarioOf(TIMING_OUT, { 'clients.users.balance': balance }), '1')).toMatchObject(
+    EQUAL,
+  );
+});
+
+test('both engines trace the same sample of the operations', () => {
+  const scenario = scenarioOf(TIMING_OUT, { 'clients.users.arrivals': 'poisson(4000/s)' });
+  expect(simulateAndFollow(scenario, models, { seed: '1' }, 'system').traced?.sampled).toBeDefined();
+  expect(compareEngines(scenario, '1', true)).toMatchObject(EQUAL);
+});
