@@ -86,7 +86,7 @@ export function createBench(
       if (loaded.has(key)) return loaded.get(key);
       const variant = source.loadAgain([...settings, ...changes]);
       const isVoid = changes.length > 0 && outlastsGracePeriod(variant, load([])!);
-      return put(loaded, key, isVoid ? undefined : atTimesOf(shown, variant));
+      return put(loaded, key, isVoid ? undefined : atTimesOf(shown, variant, changes.length > 0));
     } catch (error) {
       return put(loaded, key, ifMistake(undefined)(error));
     }
@@ -182,7 +182,7 @@ function withCommonWarmUp(base: () => Point, runner: Runner) {
 }
 
 /** Gives a variant the times of `shown`, and the expectations that apply then. */
-function atTimesOf(shown: Scenario | undefined, variant: LoadedScenario): LoadedScenario {
+function atTimesOf(shown: Scenario | undefined, variant: LoadedScenario, isChanged: boolean): LoadedScenario {
   if (shown?.timing === undefined) return variant;
   const { scenario } = variant;
   const { warmUp, warmUpBy, duration, timing } = shown;
@@ -193,7 +193,9 @@ function atTimesOf(shown: Scenario | undefined, variant: LoadedScenario): Loaded
     shift: faultAt(shown) - faultAt(scenario),
   };
   const expect = scenario.expect.filter(({ text }) => shown.expect.some((each) => each.text === text));
-  return { ...variant, scenario: checking(withTimes(scenario, times, timing), expect) };
+  // Only the unchanged design has earlier runs. One that went beyond the period has a digest that no variant can match.
+  const earlier = isChanged || timing.earlier?.some(({ isPast }) => isPast) ? undefined : timing.earlier;
+  return { ...variant, scenario: checking(withTimes(scenario, times, { ...timing, earlier }), expect) };
 }
 
 const counted = <T>(procedure: Procedure<T>, effort: Effort): Procedure<T> =>
