@@ -28,7 +28,7 @@ import {
 } from './check-delivery.js';
 import type { Flow } from './history-types.js';
 import { stepsOf } from './message-timeline.js';
-import { countOf, messageAt } from './observer/packed.js';
+import { countOf, messageAt, packedWaitAt } from './observer/packed.js';
 
 export interface LagCheckOptions extends DeliveryCheckOptions {
   readonly limit: Duration;
@@ -51,7 +51,8 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
   if (within !== undefined && since > endedAt) return tooShort(within, 0);
   const metFault = ({ from, to }: Wait) => faults.some((each) => each.from <= to && overAt(each) >= from);
   const waits = flows
-    .flatMap((flow) => waitsIn(flow, endedAt))
+    .map((flow) => waitsIn(flow, endedAt))
+    .reduce((all, each) => all.concat(each))
     .filter(
       (wait) =>
         wait.from <= endedAt &&
@@ -59,7 +60,7 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
         !(outsideFaults && metFault(wait)),
     );
   const lagOf = ({ from, to }: Wait) => (to < since ? 0 : Math.min(to, endedAt) - from);
-  const abandoned = waits.filter(({ message, to }) => to >= since && to < Infinity && isGivenUp(message));
+  const abandoned = waits.filter((wait) => !(wait instanceof PackedWait) && wait.to >= since && wait.to < Infinity && isGivenUp(wait.message));
   const unfinished = abandoned.filter(
     ({ message }) => !options.unlessDropped || fateOf(message) === 'missing',
   );
@@ -118,9 +119,9 @@ function evaluateMet(
       faults.filter((each) => each.nodes.length > 0 && each.to >= endedAt),
       ({ from }) => from,
     )?.from ?? 0;
-  const descending = (times: readonly Duration[]) => Float64Array.from(times).sort().reverse();
-  const ages = descending(waits.flatMap(({ from, to }) => (to === Infinity ? endedAt - from : [])));
-  const lags = descending(waits.flatMap(({ from, to }) => (to >= since && to < Infinity ? to - from : [])));
+  const descending = (times: readonly Duration[]) => new Float64Array(times).sort().reverse();
+  const ages = descending(waits.filter(({ to }) => to === Infinity).map(({ from }) => endedAt - from));
+  const lags = descending(waits.filter(({ to }) => to >= since && to < Infinity).map(({ from, to }) => to - from));
   const longest = lags[0] ?? 0;
   const isGrowing = (age: Duration) => age - longest > (limit - longest) / 4;
   const overdue =
@@ -131,8 +132,8 @@ function evaluateMet(
   return { ...passed, verdict: 'inconclusive', reason, durationNeeded: endedAt + limit };
 }
 
-/** A wait that does not keep its message in memory. */
-class LazyWait implements Wait {
+/** The wait of a message that is acknowledged or held. It does not keep the message in memory. */
+class PackedWait implements Wait {
   constructor(
     private readonly flow: Flow,
     private readonly position: number,
@@ -153,9 +154,14 @@ function waitsIn(flow: Flow, endedAt: Instant): readonly Wait[] {
   const waits: Wait[] = [];
   const missing: Wait[] = [];
   for (let i = 0; i < countOf(flow); i++) {
+    const plain = packedWaitAt(flow, i);
+    if (plain !== undefined) {
+      waits.push(new PackedWait(flow, i, plain.from, plain.to > endedAt ? Infinity : plain.to));
+      continue;
+    }
     const message = messageAt(flow, i);
     for (const { from, to } of waitsOf([message]))
-      waits.push(new LazyWait(flow, i, from, to > endedAt ? Infinity : to));
+      waits.push({ message, from, to: to > endedAt ? Infinity : to });
     const from = firstOk(message.publishes)?.sent.at;
     if (from !== undefined && message.dead === undefined && fateOf(message) === 'missing')
       missing.push({ message, from, to: flow.down === undefined ? endedAt : Infinity });

@@ -193,7 +193,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     const isEffect = parent?.isDelivery === true && !this.run.kinds.isRead(f);
     if (isEffect) parent.transfer.effects ??= [];
     const transfer = transferOf(sender, receiver, this.now(), delivery?.redelivered === true);
-    const name = `${receiver.group.name}.${f}`;
+    const name = parent === undefined ? '' : `${receiver.group.name}.${f}`;
     const changes = !isDelivery && !isInternal && parent?.cause !== undefined && !this.run.kinds.isRead(f);
     const effects = isEffect
       ? parent.transfer.effects
@@ -222,7 +222,7 @@ class Deliveries implements Observation<readonly Flow[]> {
           }
         : undefined,
     });
-    delivered?.deliveries.push(seen.transfer);
+    if (delivered) delivered.deliveries = appended(delivered.deliveries, transfer);
     const transaction = brokerTrait
       .of((isDelivery ? sender : receiver).group.model)
       ?.transactionOf?.(request);
@@ -237,7 +237,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     const { receiver, messageId } = seen;
     const entry = this.entry(receiver.group, request, messageId, seen.origin);
     if (isShared) entry.isShared = true;
-    entry.publishes.push(seen.transfer);
+    entry.publishes = appended(entry.publishes, seen.transfer);
     if (seen.cause !== undefined && brokerTrait.of(receiver.group.model) !== undefined)
       this.relays.add(seen.cause.delivery.to);
     const topic = brokerTrait.of(receiver.group.model)?.topicOf?.(request.f, receiver.ctx.params as never);
@@ -308,15 +308,9 @@ class Deliveries implements Observation<readonly Flow[]> {
     origin: number,
   ): Entry {
     const entries = this.entries.get(group)!;
-    const entry: Entry = this.find(group, id) ?? {
-      key,
-      value,
-      origin,
-      publishes: [],
-      deliveries: [],
-      drops: [],
-    };
-    entries.set(id, entry);
+    const known = this.find(group, id);
+    const entry: Entry = known ?? { key, value, origin, publishes: [], deliveries: [], drops: [] };
+    if (known === undefined) entries.set(id, entry);
     if (operationSeed === id) return entry;
     entry.isShared = true;
     entries.set(operationSeed, entry);
@@ -326,6 +320,13 @@ class Deliveries implements Observation<readonly Flow[]> {
   private now(): Moment {
     return { at: this.run.now(), position: this.position++ };
   }
+}
+
+/** Most lists keep one transfer, and the first `push` would reserve room for seventeen. */
+function appended<T>(list: T[], item: T): T[] {
+  if (list.length === 0) return [item];
+  list.push(item);
+  return list;
 }
 
 const transferOf = (sender: Node, receiver: Node, sent: Moment, redelivered: boolean): Seen['transfer'] => ({

@@ -7,7 +7,7 @@ import { groupedBy, type ObservedGroup, type ObservedRun } from '../../../../src
 import { type Broker, brokerTrait, type Pulled, pullerTrait } from '../../contract.js';
 import type { Flow, Packed } from '../history-types.js';
 import { followDeadLetters } from './dead-letters.js';
-import { NOT_PACKED, unpacked } from './packed.js';
+import { isDeliveredOnlyTo, topicOf, NOT_PACKED, unpacked } from './packed.js';
 import type { Entries, Entry, Seen } from './types.js';
 
 interface Traced extends Flow {
@@ -76,6 +76,9 @@ function subscriptionsOf(
   return [...pushed, ...pulled];
 }
 
+const isAmong = (topics: Subscription['topics'], topic: string | undefined): boolean =>
+  topics === undefined || topic === undefined || topics.includes(topic);
+
 function ofBroker(
   run: ObservedRun,
   group: ObservedGroup,
@@ -99,18 +102,20 @@ function ofBroker(
       topics === undefined || entry.topics === undefined
         ? entry.publishes
         : entry.publishes.filter((_, i) => topics.includes(entry.topics![i]!));
-    const isSubscribed = (entry: Entry) => entry.topics === undefined || publishesOf(entry).length > 0;
+    const isSubscribed = (kept: Entry | number) =>
+      typeof kept === 'number'
+        ? isAmong(topics, topicOf(packed, kept))
+        : kept.topics === undefined || publishesOf(kept).length > 0;
+    const isPlain = (kept: number) =>
+      !dead.has(kept) && !skipped.has(kept) && isDeliveredOnlyTo(subscribers, packed, kept);
     const order: number[] = [];
     const subscribed = new Map<Entry | number, Entry>();
     for (const kept of entries.values()) {
-      const entry = typeof kept === 'number' ? unpacked(packed, kept) : kept;
-      if (subscribed.has(kept) || !isSubscribed(entry)) continue;
-      const isPlain =
-        !dead.has(kept) && !skipped.has(kept) && entry.deliveries.every(({ to }) => subscribers.has(to));
-      if (typeof kept === 'number' && isPlain) order.push(held.has(kept) ? ~kept : kept);
+      if (subscribed.has(kept) || !isSubscribed(kept)) continue;
+      if (typeof kept === 'number' && isPlain(kept)) order.push(held.has(kept) ? ~kept : kept);
       else {
         order.push(NOT_PACKED + subscribed.size);
-        subscribed.set(kept, entry);
+        subscribed.set(kept, typeof kept === 'number' ? unpacked(packed, kept) : kept);
       }
     }
     const messages = Array.from(subscribed, ([kept, entry]) => {

@@ -68,7 +68,7 @@ export class Packer {
 
 const chunkOf = ({ chunks }: Packed, index: number): Float64Array => chunks[Math.floor(index / CHUNK)]!;
 
-function topicOf(packed: Packed, index: number): string | undefined {
+export function topicOf(packed: Packed, index: number): string | undefined {
   const number = chunkOf(packed, index)[(index % CHUNK) + 3]!;
   return number < 0 ? undefined : packed.names[number];
 }
@@ -94,11 +94,10 @@ export function unpacked(packed: Packed, index: number): Entry {
   return entry;
 }
 
-function transferAt({ names }: Packed, chunk: Float64Array, at: number): Transfer {
-  const sender = Math.floor(chunk[at]! / NAMES_MAX);
+function transferAt(packed: Packed, chunk: Float64Array, at: number): Transfer {
   return {
-    from: names[sender]!,
-    to: names[chunk[at]! - sender * NAMES_MAX]!,
+    from: packed.names[Math.floor(chunk[at]! / NAMES_MAX)]!,
+    to: receiverAt(packed, chunk, at),
     sent: { at: chunk[at + 1]!, position: chunk[at + 2]! },
     receipts: 1,
     response: { at: chunk[at + 3]!, position: chunk[at + 4]! },
@@ -107,6 +106,33 @@ function transferAt({ names }: Packed, chunk: Float64Array, at: number): Transfe
     redelivered: false,
     effects: undefined,
   };
+}
+
+const receiverAt = ({ names }: Packed, chunk: Float64Array, at: number): string =>
+  names[chunk[at]! - Math.floor(chunk[at]! / NAMES_MAX) * NAMES_MAX]!;
+
+export function isDeliveredOnlyTo(nodes: ReadonlySet<string>, packed: Packed, index: number): boolean {
+  const chunk = chunkOf(packed, index);
+  const at = index % CHUNK;
+  for (let i = 1; i <= chunk[at]!; i++)
+    if (!nodes.has(receiverAt(packed, chunk, at + HEAD + i * TRANSFER))) return false;
+  return true;
+}
+
+/** The period in the backlog, if the message at this position is packed, and is acknowledged or still held. */
+export function packedWaitAt({ packed }: Flow, position: number): { from: number; to: number } | undefined {
+  const signed = packed?.order[position] ?? NOT_PACKED;
+  if (packed === undefined || signed >= NOT_PACKED) return undefined;
+  const index = signed < 0 ? ~signed : signed;
+  const chunk = chunkOf(packed, index);
+  const at = index % CHUNK;
+  const from = chunk[at + HEAD + 1]!;
+  for (let i = 1; i <= chunk[at]!; i++) {
+    const delivery = at + HEAD + i * TRANSFER;
+    if (packed.consumers.has(receiverAt(packed, chunk, delivery)))
+      return { from, to: Math.max(from, chunk[delivery + 3]!) };
+  }
+  return signed < 0 ? { from, to: Infinity } : undefined;
 }
 
 export const countOf = ({ messages, packed }: Flow): number => (packed?.order ?? messages).length;

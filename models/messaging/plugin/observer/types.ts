@@ -7,9 +7,9 @@ import type { ObservedNode as Node } from '../../../../src/plugin.js';
 export interface Entry extends Pick<MessageHistory, 'key' | 'value'> {
   /** Identifies the client operation that caused this message or write, through any number of services and brokers. */
   readonly origin: number;
-  readonly publishes: Transfer[];
+  publishes: Transfer[];
   /** Deliveries to the consumers of all subscriptions, and to dead-letter queues. */
-  readonly deliveries: Transfer[];
+  deliveries: Transfer[];
   /** A subscription is given by its index, or by the name of the group that pulls it. */
   readonly drops: (Drop & { readonly subscription: number | string | undefined })[];
   /** If the broker has topics, the topic of each publish. */
