@@ -60,7 +60,10 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
         !(outsideFaults && metFault(wait)),
     );
   const lagOf = ({ from, to }: Wait) => (to < since ? 0 : Math.min(to, endedAt) - from);
-  const abandoned = waits.filter((wait) => !(wait instanceof PackedWait) && wait.to >= since && wait.to < Infinity && isGivenUp(wait.message));
+  const abandoned = waits.filter(
+    (wait) =>
+      !(wait instanceof PackedWait) && wait.to >= since && wait.to < Infinity && isGivenUp(wait.message),
+  );
   const unfinished = abandoned.filter(
     ({ message }) => !options.unlessDropped || fateOf(message) === 'missing',
   );
@@ -121,7 +124,9 @@ function evaluateMet(
     )?.from ?? 0;
   const descending = (times: readonly Duration[]) => new Float64Array(times).sort().reverse();
   const ages = descending(waits.filter(({ to }) => to === Infinity).map(({ from }) => endedAt - from));
-  const lags = descending(waits.filter(({ to }) => to >= since && to < Infinity).map(({ from, to }) => to - from));
+  const lags = descending(
+    waits.filter(({ to }) => to >= since && to < Infinity).map(({ from, to }) => to - from),
+  );
   const longest = lags[0] ?? 0;
   const isGrowing = (age: Duration) => age - longest > (limit - longest) / 4;
   const overdue =

@@ -22,6 +22,7 @@ import { withoutFaults } from '../../sim/faults/schedule.js';
 import { createEvaluator } from '../evaluate/evaluator.js';
 import { theoryOf } from '../predict/theory.js';
 import { disturbanceOf } from '../run/disturbance.js';
+import { withEarlier } from '../run/earlier.js';
 import type { Point } from '../run/job.js';
 import { reliable, unreliabilityOf } from '../run/network-conditions.js';
 import { evaluationsOf } from '../run/outage.js';
@@ -201,7 +202,7 @@ async function trialOf(
 ): Promise<Trial | undefined> {
   const { expect } = original.scenario;
   const scenario = {
-    ...original.scenario,
+    ...withEarlier(original.scenario, undefined),
     ...changes,
     expect: changes.faults?.length === 0 ? expect.map(overWholeRun) : expect,
   };

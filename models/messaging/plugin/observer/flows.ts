@@ -7,7 +7,7 @@ import { groupedBy, type ObservedGroup, type ObservedRun } from '../../../../src
 import { type Broker, brokerTrait, type Pulled, pullerTrait } from '../../contract.js';
 import type { Flow, Packed } from '../history-types.js';
 import { followDeadLetters } from './dead-letters.js';
-import { isDeliveredOnlyTo, topicOf, NOT_PACKED, unpacked } from './packed.js';
+import { isDeliveredOnlyTo, NOT_PACKED, topicOf, unpacked } from './packed.js';
 import type { Entries, Entry, Seen } from './types.js';
 
 interface Traced extends Flow {
