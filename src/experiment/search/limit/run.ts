@@ -20,7 +20,7 @@ import { goodputOf, totalOf } from '../../evaluate/goodput.js';
 import { resourcesOf } from '../../explain/utilisation.js';
 import { changeOf } from '../../run/constant-load.js';
 import { burstOf, type Load, loadOf } from '../../run/load.js';
-import type { Runner } from '../../run/runs.js';
+import { inAdvance, type Runner } from '../../run/runs.js';
 import { type Axis, axisNear, axisOf, loadAxis, sessionsAxis } from '../size/axis.js';
 import { bottleneckOf } from '../size/bottleneck.js';
 import { type CurveMeasurement, curveAt, loadsAround, valuesAround } from '../size/curve.js';
@@ -139,9 +139,10 @@ async function explained(
   // If many loads are inconclusive, the nearest failure says nothing about the limit.
   const isKnown =
     !ofLoad || chosen === undefined || result.nextCheaper?.verdict === 'fail' || isBracketed(result);
-  if (isKnown) add(await bottleneckOf(sizing, sized, runner));
+  const addBottleneck = async () => isKnown && add(await bottleneckOf(sizing, sized, runner));
   // The triggers need a load that the design sustains indefinitely.
-  if (!chosen || result.burst_s !== undefined || !load || !held || sized.interrupted) return current();
+  if (!chosen || result.burst_s !== undefined || !load || !held || sized.interrupted)
+    return addBottleneck().then(current);
   const atLimit = {
     source: sizing.source,
     settings,
@@ -153,9 +154,13 @@ async function explained(
   // A search that has found no limit ends at a load that is arbitrary, and costly to simulate.
   const tested = isKnown ? held.stated : Math.min(held.stated, load.stated);
   const lab = createLaboratory(atLimit, tested, load.stated, runner);
-  replays = lab.replays;
   const groups = result.resources.map(({ group }) => group);
-  for await (const stability of stabilityOf(lab, groups, sizing.request)) add({ stability });
+  const parts = stabilityOf(lab, groups, sizing.request);
+  // Both studies make one run at a time, so they can share the threads.
+  const firstPart = inAdvance(runner, () => parts.next());
+  await addBottleneck();
+  replays = lab.replays;
+  for (let part = await firstPart(); !part.done; part = await parts.next()) add({ stability: part.value });
   const needs = ofLoad && isKnown && !runner.stopped && (await needsOf(sizing, load, result, runner));
   if (needs) add({ needs });
   if (runner.stopped) add({ notes: [...result.notes!, CUT_SHORT] });
