@@ -8,11 +8,14 @@ import { type Drawn, questionText, type Remark } from './page.js';
 import { reproduce } from './reproduce.js';
 
 export type StudyOverview = Pick<Overview, 'topic' | 'answer' | 'warnings' | 'findings' | 'steps'> &
-  Partial<Pick<Overview, 'question' | 'verdict' | 'checks' | 'numbers'>>;
+  Partial<Pick<Overview, 'question' | 'verdict' | 'checks' | 'numbers'>> & {
+    /** What the line of the runs says after their seeds and periods. */
+    readonly samples?: readonly string[];
+  };
 
 export function studyPage(
   result: Study,
-  own: StudyOverview,
+  { samples = [], ...own }: StudyOverview,
   drawn: Drawn,
   details: Parameters<typeof resultPage>[3],
 ): ResultPage {
@@ -26,7 +29,7 @@ export function studyPage(
     ...own,
     findings: [...own.findings, ...ifAny('Traffic', result.traffic)],
     assumed: assumed ? assumedTexts(assumed) : assumedTextsOfVariants(variants, result.a ? 'in' : 'at'),
-    basis: withPeriods(basisOf(result), answer ? [answer] : latest),
+    basis: [withPeriods(basisOf(result), answer ? [answer] : latest), ...samples].join('; '),
     rerun,
     files,
   };

@@ -170,6 +170,7 @@ export function sweepOverview(
       ...textsOfPoints(result, ({ followUp }) => [notReachedText(followUp) ?? []].flat()),
     ].map((each) => (typeof each === 'string' ? sentence(each) : each)),
     checks: checksOf(outcomes, hasVariantsOnly(result), ofVariants === undefined ? answered : undefined),
+    samples: samplesOf(points),
     numbers: points.length === 0 ? undefined : numbersOf(result),
     findings: [...reasons, ...others.slice(0, FINDINGS_MAX).map((text) => remark('Finding', text))],
     steps: [
@@ -177,6 +178,17 @@ export function sweepOverview(
       ...(replay === undefined ? [] : [command('Replay', replay)]),
     ],
   };
+}
+
+function samplesOf(points: readonly SweepPoint[]): string[] {
+  const runs = points.map((point) => point.runs);
+  const [least, most] = [Math.min(...runs), Math.max(...runs)];
+  const thin = points.flatMap(({ followUp }) => followUp?.belowFloor?.runs ?? []);
+  return [
+    least < most && `${least} to ${most} runs per point`,
+    thin.length > 0 &&
+      `at ${counted(thin.length, 'passing point')}, the budget allowed as few as ${counted(Math.min(...thin), 'seed')}`,
+  ].filter((text) => text !== false);
 }
 
 /** The command that explains why the last failing variant fails. */

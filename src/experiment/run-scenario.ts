@@ -9,8 +9,7 @@ import type { Setting } from '../scenario/settings.js';
 import { codeOf, type LoadedScenario, type Models, type ScenarioFile } from '../scenario/source.js';
 import { SEEDS } from './evaluate/budget.js';
 import { type PrecisionTracker, trackPrecision } from './evaluate/precision.js';
-import { addsRuns } from './evaluate/stopping.js';
-import { precisionNote, type SeedOptions, seedsRequested } from './evaluate/until-ci.js';
+import { isOpenEnded, precisionNote, type SeedOptions, seedsRequested } from './evaluate/until-ci.js';
 import { createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
 import type { Failing } from './explain/interventions/advise.js';
 import { END_SEEDS_MAX, inputEffects } from './explain/uncertainty/effects.js';
@@ -244,10 +243,6 @@ async function withOwnVerdict(
   const unmet = expectations.flatMap((each) => (each.verdict === 'pass' ? [] : each.text));
   return { ...remedy, verdict, uncertainty: { ...remedy.uncertainty!, unmet } };
 }
-
-/** Whether the stopping rule decides the number of runs. */
-const isOpenEnded = ({ runs, untilCi }: SeedOptions, scenario: Scenario): boolean =>
-  runs === undefined && untilCi === undefined && addsRuns(scenario);
 
 interface Runs extends Collector {
   readonly scenario: Scenario;

@@ -60,7 +60,7 @@ export interface EvaluatorOptions {
   /** The maximum number of runs. By default, the work that is left limits them. */
   readonly runsMax?: number;
   /** The work that is left of the ceiling. By default, nothing has been spent. */
-  readonly workLeft?: number;
+  readonly workLeft?: number | undefined;
   /** If set, only the combined verdict of these expectations is needed, so the first failure ends the runs. */
   readonly deciding?: readonly Expectation[];
   /** Set if the verdict is not the answer, as for the values that a search passes by. Three seeds then replace the floor. */

@@ -1,10 +1,12 @@
 /** The option `--until-ci`: the maximum number of runs, and the note about the precision reached. */
+
 import { formatCount, formatRatio } from '../../analysis/format.js';
 import { quoted } from '../../kernel/text.js';
 import { percentNotation } from '../../language/quantity-format.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { seedsOf } from '../run/simulate.js';
 import type { PrecisionTracker } from './precision.js';
+import { addsRuns } from './stopping.js';
 
 /** Options of a command that override the scenario's runs and seeds. */
 export interface SeedOptions {
@@ -19,6 +21,10 @@ export interface SeedOptions {
 
 /** Default maximum number of runs with `untilCi`. */
 const RUNS_MAX = 1000;
+
+/** Whether the stopping rule decides the number of runs. */
+export const isOpenEnded = ({ runs, untilCi }: SeedOptions, scenario: Scenario): boolean =>
+  runs === undefined && untilCi === undefined && addsRuns(scenario);
 
 /** All seeds that may be used. */
 export const seedsRequested = ({ seed, runs, untilCi }: SeedOptions, scenario: Scenario): readonly string[] =>

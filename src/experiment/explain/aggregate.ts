@@ -30,7 +30,7 @@ import type { Dataset, Scenario } from '../../scenario/scenario.js';
 import { isSampled } from '../../sim/world/part-measures.js';
 import { assumedIn } from '../evaluate/assumed.js';
 import { errorBudgetsOf } from '../evaluate/error-budget.js';
-import { createEvaluator, type KeptRun } from '../evaluate/evaluator.js';
+import { createEvaluator, type EvaluatorOptions, type KeptRun } from '../evaluate/evaluator.js';
 import { trackSizes } from '../evaluate/group-sizes.js';
 import { meterRows } from '../evaluate/meter-rows.js';
 import { outcomeOfPeriod, type RunFacts } from '../evaluate/reasons.js';
@@ -51,7 +51,6 @@ import { createShares, isSteady } from '../evaluate/statistics/shares.js';
 import { estimate, type Metric, metricsOf, readMetrics } from '../evaluate/statistics/statistics.js';
 import { createTails } from '../evaluate/statistics/tails.js';
 import { steadinessResultOf } from '../evaluate/steadiness/result.js';
-import type { SteadinessTracker } from '../evaluate/steadiness/types.js';
 import { describeTraffic } from '../evaluate/traffic.js';
 import { warningsOf } from '../evaluate/warnings.js';
 import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
@@ -94,14 +93,14 @@ export interface Aggregate {
   runToShow(): Shown;
 }
 
-/** `theory` supplies the predictions that are added to the rows. `tracker` decides which metrics are reliable. */
+/** `theory` supplies the predictions that are added to the rows. `steadiness` decides which metrics are reliable. */
 export function createAggregate(
   scenario: Scenario,
   version: string,
   theory: ScenarioTheory = NO_THEORY,
-  tracker?: SteadinessTracker,
+  options?: Pick<EvaluatorOptions, 'steadiness' | 'workLeft'>,
 ): Aggregate {
-  const evaluator = createEvaluator(scenario, { loads: theory.loads, steadiness: tracker });
+  const evaluator = createEvaluator(scenario, { loads: theory.loads, ...options });
   const { runs, merged } = evaluator;
   const statistics = trackStatistics(scenario, evaluator);
   const collected = new Map<string, unknown[]>();

@@ -152,7 +152,7 @@ function withFixedGroups(course: SizeCourse, { nodes }: Scenario, names: Readonl
 
 /** All metrics of a single run, as rows. */
 function alone(scenario: Scenario, version: string, run: RunSummary): readonly Row[] {
-  const aggregate = createAggregate(scenario, version, NO_THEORY, ANY_LENGTH);
+  const aggregate = createAggregate(scenario, version, NO_THEORY, { steadiness: ANY_LENGTH });
   aggregate.add(run);
   const result = aggregate.result();
   return [...result.rows, ...meteredRows(result)];

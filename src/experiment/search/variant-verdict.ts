@@ -1,14 +1,16 @@
 /** The times and the verdict of one variant in a sweep, a comparison or a search. */
+
 import type { RunPeriod } from '../../analysis/results/follow-up.js';
 import type { Result } from '../../analysis/results/result.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { notContinued, withTimes } from '../../scenario/timing.js';
+import { seedsWithin } from '../evaluate/budget.js';
 import { outcomeOfPeriod } from '../evaluate/reasons.js';
 import type { Point } from '../run/job.js';
 import type { Runner } from '../run/runs.js';
 import { hasOpenTimes } from '../verdict/horizon.js';
-import type { Trial } from '../verdict/trials.js';
+import { costOf, type Trial } from '../verdict/trials.js';
 import { runProcedure } from '../verdict/variants.js';
 import { type Decision, decide, decided } from '../verdict/verdict.js';
 
@@ -29,21 +31,28 @@ export const withPeriod = (scenario: Scenario, period: RunPeriod | undefined): S
     : scenario;
 
 /**
- * Decides a variant that has a fixed number of runs. A varied duration is neither lengthened nor continued.
+ * Decides a variant. A varied duration is neither lengthened nor continued.
  * Returns `undefined` if the verdict of the measured period stands, or if the command is interrupted.
+ *
+ * @param work the variant's share of the ceiling; without it, the number of runs is fixed
  */
 export async function decideVariant(
   stated: Point,
   { scenario, evaluator }: Trial,
   varied: readonly string[],
   runner: Runner,
+  work?: number,
 ): Promise<Decision | undefined> {
   const isKept = varied.includes('duration');
   if (evaluator.runs.length === 0 || (isKept && outcomeOfPeriod(scenario, evaluator).verdict !== 'pass'))
     return undefined;
   const limited = isKept ? notContinued(scenario) : scenario;
   const measured = { scenario: withVariedFaultsPinned(limited, varied), evaluator };
-  return runProcedure(decide({ ...stated, hasFixedRuns: true }, measured), stated, runner);
+  const runs =
+    work === undefined
+      ? { hasFixedRuns: true }
+      : { stopping: { runsMax: seedsWithin(work, costOf(measured)) }, sampleWork: work };
+  return runProcedure(decide({ ...stated, ...runs }, measured), stated, runner);
 }
 
 /** Whether a backlog that grew in the measured period settled later. The metrics must then be read anew from the shown runs. */

@@ -93,7 +93,7 @@ estimates(program.command('estimate'))
   .argument('<file>', 'scenario file')
   .action(lazily(async () => (await import('./commands/estimate.js')).estimate));
 
-runs(program.command('sweep'))
+runs(program.command('sweep'), 'the file’s runs, or until the bounds are decided')
   .description('run a scenario at every point of a grid of values')
   .argument('<file>', 'scenario file')
   .option(

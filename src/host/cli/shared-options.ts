@@ -39,8 +39,7 @@ export function searches(command: Command, precision: Option): Command {
 }
 
 /** Adds the options of a command that runs scenarios and reports metrics. */
-export const runs = (command: Command, byDefault = 'the file’s runs, or 1'): Command =>
-  seeded(common(command), byDefault);
+export const runs = (command: Command, byDefault: string): Command => seeded(common(command), byDefault);
 
 export function seeded(command: Command, byDefault: string): Command {
   return command

@@ -148,7 +148,7 @@ function metricsOf(
   };
   const aggregate = filled(createAggregate(scenario, version, theoryOf(scenario, models, [])));
   // Short runs withhold the latencies near saturation, where the curve needs them most.
-  const rough = () => filled(createAggregate(scenario, version, undefined, ANY_LENGTH));
+  const rough = () => filled(createAggregate(scenario, version, undefined, { steadiness: ANY_LENGTH }));
   const { expectations, rows, seeds } = (
     aggregate.evaluator.steadiness.steadiness.kind === 'too short' ? rough() : aggregate
   ).result();

@@ -10,7 +10,8 @@ import type { SweptPath } from '../../../scenario/read/sweep.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { LoadedScenario, ScenarioFile } from '../../../scenario/source.js';
-import { type SeedOptions, seedsRequested } from '../../evaluate/until-ci.js';
+import { SEEDS } from '../../evaluate/budget.js';
+import { isOpenEnded, type SeedOptions, seedsRequested } from '../../evaluate/until-ci.js';
 import { parametersOf } from '../sweep.js';
 import { listedPoints, placeOf, sizeOf } from './grid.js';
 
@@ -40,6 +41,8 @@ export interface SweepPlan {
   /** All seeds that a point may use. */
   readonly seeds: readonly string[];
   readonly untilCi: number | undefined;
+  /** Whether the stopping rule decides the number of runs at each point. */
+  readonly addsRuns: boolean;
 }
 
 export interface PlannedPoint extends Pick<SweepPoint, 'at'> {
@@ -86,9 +89,10 @@ export async function planSweep(
   refuseIneffective(file, given, [...parsed.values()]);
   const point = async (index: number) => parsed.get(index) ?? parse(index);
   const { untilCi, set = [] } = request;
-  const seeds = seedsRequested(request, scenario);
+  const addsRuns = [...parsed.values()].some(({ loaded }) => isOpenEnded(request, loaded.scenario));
+  const seeds = seedsRequested(addsRuns ? { ...request, runs: SEEDS.max } : request, scenario);
   const followed = request.report && size <= FOLLOWED_MAX ? seeds[0] : undefined;
-  return { file, scenario, set, swept, parameters, size, point, seeds, untilCi, followed };
+  return { file, scenario, set, swept, parameters, size, point, seeds, untilCi, addsRuns, followed };
 }
 
 /**

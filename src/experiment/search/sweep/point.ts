@@ -25,10 +25,10 @@ export interface PointOptions {
   readonly replay: (seed: string) => string;
   /** The theoretical predictions to add to the point's rows. */
   readonly theory?: ScenarioTheory;
-  /**
-   * Stop when the relative half-width of every mean's interval is below this value. If `undefined`, all seeds are used.
-   */
+  /** Stop when the relative half-width of every mean's interval is below this value. */
   readonly untilCi: number | undefined;
+  /** The point's share of the ceiling, if the stopping rule applies. Without it and without `untilCi`, all seeds are used. */
+  readonly work?: number | undefined;
 }
 
 export interface PointRuns extends Collector {
@@ -41,9 +41,9 @@ export interface PointRuns extends Collector {
 
 export function createPointRuns(
   scenario: Scenario,
-  { version, untilCi, theory, replay }: PointOptions,
+  { version, untilCi, work, theory, replay }: PointOptions,
 ): PointRuns {
-  const aggregate = createAggregate(scenario, version, theory);
+  const aggregate = createAggregate(scenario, version, theory, { workLeft: work });
   const tracker = untilCi === undefined ? undefined : trackPrecision(scenario, untilCi, theory?.loads);
   const lost: LostRun[] = [];
   let finished = 0;
@@ -61,7 +61,7 @@ export function createPointRuns(
       tracker?.add(outcome.summary);
     },
     get wanted() {
-      return tracker && tracker.wanted + lost.length;
+      return work === undefined ? tracker && tracker.wanted + lost.length : aggregate.wanted;
     },
     precision: tracker,
     trial: { scenario, evaluator: aggregate.evaluator },

@@ -6,6 +6,7 @@ import { numbersFrom } from '../../../kernel/collect.js';
 import { quoted } from '../../../kernel/text.js';
 import { MILLISECOND } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import { ceilingOf } from '../../evaluate/budget.js';
 import { ROW_QUANTILES } from '../../evaluate/statistics/statistics.js';
 import { trafficOf } from '../../evaluate/traffic.js';
 import { precisionNote, seedsText } from '../../evaluate/until-ci.js';
@@ -84,20 +85,27 @@ async function commonTimes({ file, size, point }: SweepPlan, runner: Runner): Pr
 
 async function runPoints(
   variants: readonly GridPoint[],
-  { file, size, seeds, untilCi, swept, parameters }: SweepPlan,
+  { file, size, seeds, untilCi, addsRuns, swept, parameters }: SweepPlan,
   store: PointStore,
   runner: Runner,
 ): Promise<void> {
+  const workOf = (scenario: Scenario) => (addsRuns ? ceilingOf(scenario) / size : undefined);
   const collect = ({ scenario, models, settings, ignored }: GridPoint): PointRuns => {
     // `foretell run` would refuse a value that has no effect at this point.
     const effective = settings.filter(({ path }) => !ignored?.some((each) => each.path === path));
     const flags = { settings: effective.map(settingText), shuffleTies: runner.options.shuffleTies ?? false };
     const replay = (seed: string) => runCommand(file, seed, 1, flags);
     const theory = theoryOf(scenario, models, ROW_QUANTILES);
-    return createPointRuns(scenario, { version: runner.version, untilCi, theory, replay });
+    return createPointRuns(scenario, {
+      version: runner.version,
+      untilCi,
+      work: workOf(scenario),
+      theory,
+      replay,
+    });
   };
   const varied = swept.flatMap(({ path, values }) => (values.length > 1 ? path : []));
-  const left = (size - store.size) * seeds.length;
+  const left = addsRuns ? undefined : (size - store.size) * seeds.length;
   const progress = runner.progress({ label: file, runs: left, atMost: untilCi !== undefined });
   const before = () => `${store.size} of ${size} points, `;
   const plan = { variants, seeds, collect, progress, before };
@@ -108,11 +116,12 @@ async function runPoints(
       collector.trial,
       varied,
       runner,
+      workOf(variant.scenario),
     );
     const shown = hasSettled(collector.trial, decision)
       ? await runVariant(
           { ...variant, scenario: decision.shown.scenario },
-          { seeds: seeds.slice(0, runs), collect, isPart: true },
+          { seeds: addsRuns ? decision.seeds : seeds.slice(0, runs), collect, isPart: true },
           runner,
         )
       : collector;
@@ -125,12 +134,13 @@ async function runPoints(
 }
 
 async function resultOf(
-  { file, scenario, set, parameters, point, size, seeds, untilCi }: SweepPlan,
+  { file, scenario, set, parameters, point, size, seeds, untilCi, addsRuns }: SweepPlan,
   points: PointStore,
   { version, options }: Runner,
 ): Promise<SweepResult> {
   const flags = flagsText({ settings: set, shuffleTies: options.shuffleTies ?? false });
-  const rerun = `foretell sweep ${quoted(file)}${flags}${seedsText(seeds, untilCi)}`;
+  const runs = addsRuns ? ` --seed ${quoted(seeds[0]!)}` : seedsText(seeds, untilCi);
+  const rerun = `foretell sweep ${quoted(file)}${flags}${runs}`;
   const first = (await point(0)).loaded.scenario;
   const last = (await point(size - 1)).loaded.scenario;
   const { clients } = first;

@@ -89,6 +89,6 @@ function sweptText({ parameters }: SweepPlan): string {
 /** Lists all inputs that affect a sweep's results. Their hash names the result folder. */
 const partsOf = (
   source: ScenarioFile,
-  { swept, seeds }: SweepPlan,
+  { swept, seeds, addsRuns }: SweepPlan,
   { untilCi, shuffleTies }: SweepOptions,
-) => [version(), source.sources(), swept, seeds, untilCi ?? null, shuffleTies ?? false];
+) => [version(), source.sources(), swept, addsRuns ? seeds[0] : seeds, untilCi ?? null, shuffleTies ?? false];
