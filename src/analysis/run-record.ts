@@ -106,7 +106,7 @@ export interface RunRecord extends Observed {
   readonly duringOutage?: RunRecord;
 }
 
-/** The requests from one group to another that failed in the same way, during the whole run. */
+/** The requests from one group to another that failed in the same way, of those sent before the end of the measured period. */
 export interface FailedCalls {
   readonly caller: string;
   readonly callee: string;
@@ -114,7 +114,7 @@ export interface FailedCalls {
   readonly cause: 'timeout' | 'handshake' | 'refused';
   /** The timeout of their policy, or of their handshake. */
   readonly timeout: Duration;
-  count: number;
+  readonly count: number;
 }
 
 /**

@@ -11,7 +11,7 @@ import type { StationMetrics } from '../../analysis/metrics/station.js';
 import { createGrid, type Grid, measuredPeriod, narrowed } from '../../analysis/record/grid.js';
 import type { TimeSeries } from '../../analysis/record/time-series.js';
 import type { DeploymentRecord, FaultRecord, RunRecord, ViolationRecord } from '../../analysis/run-record.js';
-import { copyOf, filtered, mapped } from '../../kernel/collect.js';
+import { filtered, mapped } from '../../kernel/collect.js';
 import type { Json } from '../../kernel/json.js';
 import type { Streams } from '../../kernel/random.js';
 import type { Instant } from '../../kernel/time.js';
@@ -319,6 +319,7 @@ export class Run {
         ...auditConservation(world, parts.clients),
       ],
       ...recordedBy(world, reached.duration < reached.horizon ? period.to : Infinity),
+      failedCalls: world.callers.failedCalls.sentBefore(period.to),
       ...sampled,
       ...reported,
       stations,
@@ -413,7 +414,7 @@ function reportUnfinished(
   return reported;
 }
 
-/** What the models and the call engine have reported during the run. */
+/** What the models have reported during the run. */
 const recordedBy = (world: World, until: Instant) => ({
   stopped: world.stopped,
   ...(world.isAtGuard && { isAtGuard: true as const }),
@@ -421,7 +422,6 @@ const recordedBy = (world: World, until: Instant) => ({
   rules: rulesOf(world),
   conditions: world.conditions.records(),
   orders: [...world.orders.values()],
-  failedCalls: mapped(world.callers.failedCalls, copyOf),
 });
 
 /** What limits the conclusions from a run with programs. */

@@ -32,6 +32,7 @@ import type { OutgoingRequest, Response } from '../calls/outgoing.js';
 import { BEGUN, CANCEL, HANDSHAKE } from '../calls/request.js';
 import type { WorldCore } from './core.js';
 import { EqualReplies } from './equal-replies.js';
+import { FailedCallCounts } from './failed-calls.js';
 import { handlerOf } from './handlers.js';
 import { Handshakes } from './handshakes.js';
 import { namePort, rankOf } from './names.js';
@@ -62,9 +63,6 @@ type CallersPort = Pick<
   | 'later'
 > & { readonly work: Work };
 
-/** A model may compute a new timeout for every call. Further kinds of failed calls are not counted. */
-const FAILURE_KINDS_MAX = 1000;
-
 const NOT_STATED: Partial<Policy> = {};
 
 const hasEndpoints = (group: Group | undefined): boolean =>
@@ -85,10 +83,11 @@ export class Callers {
 
   readonly handshakes: Handshakes;
 
-  readonly failedCalls: FailedCalls[] = [];
+  readonly failedCalls: FailedCallCounts;
 
   constructor(private readonly world: CallersPort) {
     const { kernel, nodes } = world;
+    this.failedCalls = new FailedCallCounts(world.recorder);
     this.calls = new Calls({
       kernel,
       kinds: world.kinds,
@@ -218,12 +217,7 @@ export class Callers {
 
   countFailure({ caller: node, group: callee }: Edge, cause: FailedCalls['cause'], timeout: number): void {
     const caller = this.world.nodes[node]!.group.name;
-    const known = this.failedCalls.find(
-      (of) => of.caller === caller && of.callee === callee && of.cause === cause && of.timeout === timeout,
-    );
-    if (known !== undefined) known.count++;
-    else if (this.failedCalls.length < FAILURE_KINDS_MAX)
-      this.failedCalls.push({ caller, callee, cause, timeout, count: 1 });
+    this.failedCalls.add({ caller, callee, cause, timeout }, this.world.kernel.now);
   }
 
   /** Callers have learned that nodes of the group have come or gone. */
