@@ -12,8 +12,6 @@ export interface InProcess extends Executor {
   readonly running: Job | undefined;
   /** The number of simulated events in the last run and in all runs, and the CPU time of all runs. */
   readonly cost: { readonly lastEvents: number; readonly events: number; readonly cpuMs: number };
-  /** Whether the last run was in the compiled tier. */
-  readonly isCompiled: boolean;
 }
 
 /** If a run takes less time than this, the next run of its scenario is not made interruptible, to save time. */
@@ -27,7 +25,6 @@ export function createInProcess(options: RunOptions): InProcess {
   let lastPoint: Job['point'] | undefined;
   let running: Job | undefined;
   let areRunsShort = false;
-  let isCompiled = false;
   const cost = { lastEvents: 0, events: 0, cpuMs: 0 };
   let turn: Promise<unknown> = Promise.resolve();
   const execute: Executor['run'] = async (job, isOver, advanced) => {
@@ -45,8 +42,8 @@ export function createInProcess(options: RunOptions): InProcess {
     try {
       const outcome = withClockListener(listener, areRunsShort ? run : () => interruptible(run));
       cost.lastEvents = outcome.kind === 'finished' ? outcome.summary.events : 0;
-      isCompiled = outcome.kind === 'finished' && outcome.summary.engine.name === 'compiled';
-      if (isCompiled) cost.lastEvents *= COMPILED_COST;
+      if (outcome.kind === 'finished' && outcome.summary.engine.name === 'compiled')
+        cost.lastEvents *= COMPILED_COST;
       if (outcome.kind === 'pilot') cost.lastEvents = outcome.pilot.events;
       cost.events += cost.lastEvents;
       return outcome;
@@ -63,9 +60,6 @@ export function createInProcess(options: RunOptions): InProcess {
   return {
     atOnce: 1,
     cost,
-    get isCompiled() {
-      return isCompiled;
-    },
     get running() {
       return running;
     },

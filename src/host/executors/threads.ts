@@ -42,11 +42,7 @@ export function createThreads(
       const isLongStep = (runs - 1) * lastEvents > START_EVENTS;
       const isLong =
         isLongStep || (lastEvents < START_EVENTS && (events > START_EVENTS / 5 || cpuMs > START_MS));
-      const hasManyCores = cores > ASSISTED_CORES_MAX;
-      // After a compiled pilot run, this thread is warm, and no code of the user can crash it.
-      areWorkersAlone ||= isPart
-        ? isLong && runs > 2 && hasManyCores
-        : runs >= RUNS_MIN && (hasManyCores || !here.isCompiled);
+      areWorkersAlone ||= isPart ? isLong && runs > 2 && cores > ASSISTED_CORES_MAX : runs >= RUNS_MIN;
       // The first runs of an experiment stay here, where the report can keep them.
       if (
         cores === 1 ||
