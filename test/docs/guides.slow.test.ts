@@ -237,12 +237,12 @@ test('commands in scenarios and in the gallery have correct arguments', () => {
   expect(errorIn('foretell theory M/M/c --servers none')).toBeDefined();
 });
 
-test('the gallery has 24 pictures, and its script draws all of them', () => {
+test('the gallery has 25 pictures, and its script draws all of them', () => {
   const shown = [
     ...readFileSync(join(ROOT, 'reports/gallery/README.md'), 'utf8').matchAll(/\]\((\S+)\.svg\)/g),
   ];
   const script = readFileSync(join(ROOT, 'test/docs/gallery.mjs'), 'utf8');
-  expect(shown).toHaveLength(24);
+  expect(shown).toHaveLength(25);
   const stored = readdirSync(join(ROOT, 'reports/gallery')).filter((name) => name.endsWith('.svg'));
   const named = shown.map((match) => match[1]!).filter((name) => !name.startsWith('designs/'));
   expect(stored.sort()).toEqual(named.map((name) => `${name}.svg`).sort());

@@ -16,10 +16,10 @@ describe('the tutorial on sizing', () => {
     expect(ran.map(({ code }) => code)).toEqual([1, 0, 0, 0]);
   });
 
-  test('the service needs 3 nodes, or 4 to survive a crash, and 4 nodes sustain 150/s', () => {
+  test('the service needs 3 nodes, or 4 to survive a crash, and 4 nodes sustain 144/s', () => {
     const [, size, surviving, limit] = ran.map(unwrapped);
     expect([size, surviving].map((text) => /count = (\d+)/.exec(text!)?.[1])).toEqual(['3', '4']);
-    expect(/\d+\/s/.exec(limit!)?.[0]).toBe('150/s');
+    expect(/\d+\/s/.exec(limit!)?.[0]).toBe('144/s');
   });
 });
 

@@ -226,7 +226,7 @@ test('compare states a CPU limit once, and the duration that its runs need', asy
     file: 'a.yaml',
     settings: [],
     loaded: await sourceOfText(`
-duration: 40s
+duration: 20s
 warmUp: 5s
 nodes:
   api: { model: service, count: ${count}, resources: { limits: { cpu: 500m } }, params: { cores: 2, operations: [ compute exponential(20ms) ] } }

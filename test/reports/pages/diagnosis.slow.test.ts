@@ -162,6 +162,7 @@ describe('a region that takes over after a DNS failover', () => {
       { count: 20, placement: { us: '50%', eu: '50%' }, arrivals: 'poisson(40/s)', timeout: '1s' },
       {
         duration: '30s',
+        warmUp: '0s',
         regions: { us: { rtt: { eu: '80ms' } }, eu: {} },
         stacks: { site: { groups: ['b'], in: ['us', 'eu'] } },
         faults: [{ at: '8s', outage: 'region(us)' }],

@@ -238,7 +238,7 @@ describe('the default output in a terminal', () => {
     const result = {
       ...base,
       goal: 'largest' as const,
-      steps,
+      variants: steps,
       answer: steps[2]!,
       nextCheaper: steps[3]!,
       notes,
