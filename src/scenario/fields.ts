@@ -73,7 +73,7 @@ const topFields = {
     min: 1,
     max: 1_000_000,
     about:
-      'The number of runs. Each run has a different seed. By default, foretell run adds runs until the bounds are decided, and a sweep has one run for each point.',
+      'The number of runs. Each run has a different seed. By default, runs are added until the bounds are decided.',
   }).optional(),
   maxEvents: byDefault(
     field({
