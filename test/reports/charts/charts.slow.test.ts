@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { runCharts } from '../../../reports/charts/index.js';
 import { createRenderer } from '../../../reports/pages/render.js';
 import type { ReportData } from '../../../src/analysis/results/result.js';
+import { advised } from '../../support/advice.js';
 import { charts as allCharts, chartNames, chooseCharts } from '../../support/charts.js';
 import { charts } from '../pages/fixture-charts.js';
 import { severalClients, smallRun } from '../pages/fixture-edges.js';
@@ -119,4 +120,18 @@ test('a failure adds its charts and puts them first', () => {
   expect(names(healthy, ['dashboard'])).toEqual(['dashboard']);
   expect(names(healthy).slice(-2)).toEqual(['operations', 'space-time']);
   expect(chooseCharts(healthy, ['thruput']).unknown).toEqual(['thruput']);
+});
+
+test('the error budget of random faults is valid and legible', async () => {
+  const text = `
+nodes: { api: { model: service, params: { operations: [ wait 5ms ] } } }
+clients: { users: { target: api, arrivals: poisson(20/s) } }
+faults: [ { crash: api, mtbf: 30d, mttr: 1min } ]
+expect: [ availability(users) > 99.9% ]`;
+  const data = await advised(text, {}, { advice: false });
+  const chart = allCharts.find(({ name }) => name === 'error-budget')!;
+  expect([data, smallRun()].map((each) => chart.applies(each))).toEqual([true, false]);
+  const spec = chart.spec(data);
+  expect(vegaLite.safeParse(spec).error?.issues[0] ?? 'pass').toBe('pass');
+  expect(layoutProblems(spec, await renderer.svg(chart.name, spec))).toEqual([]);
 });

@@ -120,6 +120,6 @@ test('sizing: a value at which requests are rejected is shaded instead of marked
       ? { ...step, value: null, ciLow: null, ciHigh: null, missing: 'failed' as const, at_least_ms: 3 }
       : step,
   );
-  expect(texts(drawn(sizingChart, { ...found, steps }).spec)).toContain('requests fail');
+  expect(texts(drawn(sizingChart, { ...found, variants: steps }).spec)).toContain('requests fail');
   expect(texts(drawn(sizingChart, found).spec)).not.toContain('requests fail');
 });
