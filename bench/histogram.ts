@@ -37,8 +37,7 @@ function time(units: number, work: () => void): number {
   return (best * 1e6) / units;
 }
 
-const bytesOf = (histogram: Histogram) =>
-  histogram.blocks.reduce((sum, block) => sum + 8 * (block?.length ?? 0), histogram.totals.byteLength);
+const bytesOf = ({ counters, totals }: Histogram) => (counters?.byteLength ?? 0) + totals.byteLength;
 
 const spreads = [
   { name: '1 ms to 8 ms', values: draw(20, 23) },

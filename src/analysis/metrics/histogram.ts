@@ -4,8 +4,8 @@
  * The buckets are log-linear, as in HdrHistogram (G. Tene). Each octave [2^k, 2^(k+1)) has 128 equal buckets, so the
  * middle of a bucket is within 1/256 (0.39 %) of any value in it. Values below 256 are exact.
  *
- * The 128 counters of an octave (1 KiB) are allocated on first use. Most latency histograms take 3 or 4 KiB, and none
- * more than 47 KiB. The first 64 values are kept in a list instead, because short runs have many nearly empty histograms.
+ * Only the octaves from the smallest positive value to the largest one have counters, which take 1 KiB each. Most latency
+ * histograms take 3 to 10 KiB, and none more than 47 KiB. The first 64 values are kept in a list instead, because short runs have many nearly empty histograms.
  *
  * A value may be infinite, such as the latency of a request without a response. Infinite values count in quantiles, but
  * not in the mean and the maximum.
@@ -15,21 +15,20 @@
  */
 import { objectList } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
+import { highWord, powerOfTwo } from '../../kernel/math/bits.js';
 
 /** A histogram's data, which should be accessed only through the functions of this file. */
 export interface Histogram {
   /**
-   * Count, minimum, maximum and sum (`high * 2^52 + low`) of the finite values, then the number of infinite values.
+   * Count, minimum, maximum and sum (`high * 2^52 + low`) of the finite values, then the number of infinite values, the
+   * number of zeros outside `few`, and the bucket of the first counter.
    */
   readonly totals: Float64Array;
-  /** The bucket counters. Block 0 covers 0..127, and each block b > 0 covers the octave that starts at 2^(b + 6). */
-  readonly blocks: Blocks;
-  /** The recorded finite values, in ascending order. Used only while `blocks` is empty. */
+  /** The counters of the positive values. The buckets up to 127 are the values themselves, and then each octave has 128. */
+  counters: Float64Array | undefined;
+  /** The recorded finite values, in ascending order. Used only while there are no `counters`. */
   readonly few: number[];
 }
-
-/** A typed array takes much longer to create than a list, and a run needs thousands of blocks. */
-type Blocks = (number[] | undefined)[];
 
 /** The range of values in one bucket, inclusive, narrowed to the minimum and maximum recorded. */
 export interface Bucket {
@@ -38,14 +37,7 @@ export interface Bucket {
 }
 
 const FEW_MAX = 64;
-const SUB_BITS = 7;
 const SUB_BUCKETS = 128;
-/** One block for 0..127 and one for each octave from 2^7 to 2^52. */
-const BLOCKS = 47;
-/** Values of 2^31 and above are shifted right by 24 bits to fit 32-bit operations. At least 8 significant bits remain. */
-const LIFT_FROM = 2_147_483_648;
-const LIFT_BITS = 24;
-const LIFT = 16_777_216;
 /** The low part of the sum stays below this value, 2^52, so that adding two low parts is exact. */
 const CARRY = 4_503_599_627_370_496;
 /** The sum of 1,024 values below this one is exact. */
@@ -53,25 +45,25 @@ const SUMMED_MAX = CARRY / 1024;
 /** Minimum expected number of observations beyond a quantile. */
 export const BEYOND_MIN = 5;
 
-/** V8 stores it as a list of doubles, which the garbage collector need not read. */
-const EMPTY_BLOCK = [0.5];
-for (let slot = 0; slot < SUB_BUCKETS; slot++) EMPTY_BLOCK[slot] = 0;
-
-const NO_BLOCKS = Array.from({ length: BLOCKS }, () => undefined);
-
 const COUNT = 0;
 const MIN = 1;
 const MAX = 2;
 const SUM_LOW = 3;
 const SUM_HIGH = 4;
 const BEYOND = 5;
+const ZEROS = 6;
+const FIRST = 7;
 
 export function createHistogram(): Histogram {
-  const totals = new Float64Array(6);
+  const totals = new Float64Array(8);
   totals[MIN] = Infinity;
   totals[MAX] = -Infinity;
-  return { totals, blocks: objectList(), few: objectList() };
+  return { totals, counters: undefined, few: objectList() };
 }
+
+/** From 128 on, the exponent of a double and the first 7 bits of its fraction are the number of the bucket. */
+const bucketOf = (value: number): number =>
+  value < SUB_BUCKETS ? value | 0 : (highWord(value) >> 13) - (1023 + 6) * SUB_BUCKETS;
 
 /** Records a value: an integer in 0..2^53 - 1. */
 export function recordValue(histogram: Histogram, value: number): void {
@@ -89,9 +81,9 @@ export function recordValue(histogram: Histogram, value: number): void {
 
 /** Adds a value to the list or to its bucket, but not to the totals. */
 function add(histogram: Histogram, value: number): void {
-  const { blocks, few } = histogram;
-  if (few.length === FEW_MAX) useBlocks(histogram);
-  if (blocks.length > 0) countIn(blocks, value);
+  const { few } = histogram;
+  if (few.length === FEW_MAX) useCounters(histogram);
+  if (histogram.counters !== undefined) countIn(histogram, value, 1);
   else {
     let at = few.push(value) - 1;
     for (; at > 0 && few[at - 1]! > value; at--) few[at] = few[at - 1]!;
@@ -99,79 +91,77 @@ function add(histogram: Histogram, value: number): void {
   }
 }
 
+const NO_COUNTERS = new Float64Array(0);
+
 /** Moves the values of the list to their buckets. */
-function useBlocks({ blocks, few }: Pick<Histogram, 'blocks' | 'few'>): Blocks {
-  if (blocks.length === 0) blocks.push(...NO_BLOCKS);
-  while (few.length > 0) countIn(blocks, few.pop()!);
-  return blocks;
+function useCounters(histogram: Histogram): void {
+  const { few } = histogram;
+  if (histogram.counters !== undefined) return;
+  histogram.counters = NO_COUNTERS;
+  const least = few.find((value) => value > 0);
+  if (least !== undefined) cover(histogram, bucketOf(least), bucketOf(few.at(-1)!));
+  while (few.length > 0) countIn(histogram, few.pop()!, 1);
 }
 
-/** Returns the bucket counters without modifying the histogram. */
-const blocksOf = ({ blocks, few }: Histogram): Blocks =>
-  blocks.length > 0 ? blocks : useBlocks({ blocks: objectList(), few: few.slice() });
-
-function countIn(blocks: Blocks, value: number): void {
-  const block = blockOf(value);
-  blocks[block] ??= EMPTY_BLOCK.slice();
-  blocks[block][slotOf(value)]! += 1;
+function countIn(histogram: Histogram, value: number, count: number): void {
+  const { totals } = histogram;
+  if (value === 0) totals[ZEROS]! += count;
+  else {
+    const bucket = bucketOf(value);
+    cover(histogram, bucket, bucket)[bucket - totals[FIRST]!]! += count;
+  }
 }
 
-const blockOf = (value: number): number =>
-  value < LIFT_FROM
-    ? 32 - Math.clz32(value >>> SUB_BITS)
-    : 32 + LIFT_BITS - SUB_BITS - Math.clz32(value / LIFT);
-
-/** The slot of a value within its block. Blocks 0 and 1 both have buckets of width 1. */
-function slotOf(value: number): number {
-  const scaled = value < LIFT_FROM ? value : value / LIFT;
-  return (scaled >>> (32 - Math.clz32(scaled >>> (SUB_BITS + 1)))) & (SUB_BUCKETS - 1);
+/** Returns the counters, which then include the octaves of both buckets. */
+function cover(histogram: Histogram, low: number, high: number): Float64Array {
+  const { totals } = histogram;
+  const old = histogram.counters!;
+  const first = old.length === 0 ? low : totals[FIRST]!;
+  if (low >= first && high < first + old.length) return old;
+  const start = Math.min(low, first) & -SUB_BUCKETS;
+  const counters = new Float64Array((Math.max(high, first + old.length - 1) | (SUB_BUCKETS - 1)) + 1 - start);
+  counters.set(old, first - start);
+  totals[FIRST] = start;
+  histogram.counters = counters;
+  return counters;
 }
 
 /** Records the first `count` values, at most 1,024, like {@link recordValue}, but updates the totals only once. */
 export function recordValues(histogram: Histogram, values: readonly number[], count: number): void {
-  const { blocks, totals } = histogram;
-  if (count > FEW_MAX && blocks.length === 0) useBlocks(histogram);
-  if (blocks.length === 0) {
+  let least = Infinity;
+  let most = 0;
+  let sum = 0;
+  for (let i = 0; i < count; i++) {
+    const value = values[i]!;
+    if (value < least) least = value;
+    if (value > most) most = value;
+    sum += value;
+  }
+  if (count > FEW_MAX) useCounters(histogram);
+  const isUsual = least >= 0 && (least > 0 || most === 0) && most < SUMMED_MAX && Number.isInteger(sum);
+  if (!isUsual || count === 0 || histogram.counters === undefined) {
     for (let i = 0; i < count; i++) recordValue(histogram, values[i]!);
     return;
   }
-  let least = totals[MIN]!;
-  let most = totals[MAX]!;
-  let sum = 0;
-  for (let i = 0; i < count; ) {
-    const value = values[i]!;
-    const first = i++;
-    // With constant times, most values equal their predecessor.
-    while (i < count && values[i] === value) i++;
-    let scaled = value & 0x7fffffff;
-    let lift = 0;
-    if (scaled === value) sum += value * (i - first);
-    else {
-      invariant(Number.isSafeInteger(value) && value >= 0, 'a histogram counts safe integers from 0');
-      if (value < SUMMED_MAX) sum += value * (i - first);
-      else for (let k = first; k < i; k++) addToSum(totals, value, 0);
-      scaled = (value / LIFT) | 0;
-      lift = LIFT_BITS;
-    }
-    const octaves = 32 - Math.clz32(scaled >> SUB_BITS);
-    let counters = blocks[octaves + lift];
-    if (counters === undefined) counters = blocks[octaves + lift] = EMPTY_BLOCK.slice();
-    counters[(scaled >> (octaves === 0 ? 0 : octaves - 1)) & (SUB_BUCKETS - 1)]! += i - first;
-    if (value < least) least = value;
-    if (value > most) most = value;
+  const { totals } = histogram;
+  if (least === most) countIn(histogram, least, count);
+  else {
+    const counters = cover(histogram, bucketOf(least), bucketOf(most));
+    const first = totals[FIRST]! | 0;
+    for (let i = 0; i < count; i++) counters[bucketOf(values[i]!) - first]! += 1;
   }
   totals[COUNT]! += count;
-  totals[MIN] = least;
-  totals[MAX] = most;
+  if (least < totals[MIN]!) totals[MIN] = least;
+  if (most > totals[MAX]!) totals[MAX] = most;
   addToSum(totals, sum, 0);
 }
 
 /** Records a value `count` times. The sum is exact while their product is a safe integer. */
 export function recordEqualValues(histogram: Histogram, value: number, count: number): void {
   if (count === 0) return;
-  const blocks = useBlocks(histogram);
+  useCounters(histogram);
   recordValue(histogram, value);
-  blocks[blockOf(value)]![slotOf(value)]! += count - 1;
+  countIn(histogram, value, count - 1);
   histogram.totals[COUNT]! += count - 1;
   const sum = value * (count - 1);
   addToSum(histogram.totals, sum % CARRY, Math.floor(sum / CARRY));
@@ -184,25 +174,21 @@ export function recordBeyond(histogram: Histogram, count = 1): void {
 
 /** Adds all values of `source` to `target`. The order of merges does not matter. */
 export function mergeHistogram(target: Histogram, source: Histogram): void {
-  if (source.blocks.length > 0) useBlocks(target);
-  for (let block = 0; block < source.blocks.length; block++) {
-    const counters = source.blocks[block];
-    if (counters !== undefined) addBlock(target.blocks, block, counters);
-  }
-  if (source.few.length > 0) for (const value of source.few.slice()) add(target, value);
   const into = target.totals;
-  const from = source.totals;
+  const { counters, totals: from } = source;
+  if (counters !== undefined) useCounters(target);
+  if (counters !== undefined && counters.length > 0) {
+    const sums = cover(target, from[FIRST]!, from[FIRST]! + counters.length - 1);
+    const shift = (from[FIRST]! - into[FIRST]!) | 0;
+    for (let i = 0; i < counters.length; i++) sums[shift + i]! += counters[i]!;
+  }
+  into[ZEROS]! += from[ZEROS]!;
+  if (source.few.length > 0) for (const value of source.few.slice()) add(target, value);
   into[COUNT]! += from[COUNT]!;
   into[BEYOND]! += from[BEYOND]!;
   into[MIN] = Math.min(into[MIN]!, from[MIN]!);
   into[MAX] = Math.max(into[MAX]!, from[MAX]!);
   addToSum(into, from[SUM_LOW]!, from[SUM_HIGH]!);
-}
-
-function addBlock(blocks: Blocks, block: number, from: readonly number[]): void {
-  const to = blocks[block];
-  if (to === undefined) blocks[block] = from.slice();
-  else for (let slot = 0; slot < SUB_BUCKETS; slot++) to[slot]! += from[slot]!;
 }
 
 /** Number of all values, including infinite ones. */
@@ -283,20 +269,13 @@ const ENDLESS: Bucket = { low: Infinity, high: Infinity };
 export function bucketAtRank(histogram: Histogram, rank: number): Bucket {
   invariant(rank >= 1 && rank <= countOf(histogram), 'a rank lies between 1 and the count');
   if (rank > finiteCountOf(histogram)) return ENDLESS;
-  const { blocks, few } = histogram;
-  if (few.length > 0) return narrow(histogram, blockOf(few[rank - 1]!), slotOf(few[rank - 1]!));
-  let seen = 0;
-  let found: Bucket | undefined;
-  for (let block = 0; block < BLOCKS && found === undefined; block++) {
-    const counters = blocks[block];
-    if (counters === undefined) continue;
-    for (let slot = 0; slot < SUB_BUCKETS && found === undefined; slot++) {
-      seen += counters[slot]!;
-      if (seen >= rank) found = narrow(histogram, block, slot);
-    }
-  }
-  invariant(found !== undefined, 'the counters of a histogram add up to its count');
-  return found;
+  const { counters, few, totals } = histogram;
+  if (counters === undefined) return narrow(histogram, bucketOf(few[rank - 1]!));
+  let seen = totals[ZEROS]!;
+  let next = 0;
+  while (seen < rank) seen += counters[next++]!;
+  invariant(seen >= rank, 'the counters of a histogram add up to its count');
+  return narrow(histogram, next === 0 ? 0 : totals[FIRST]! + next - 1);
 }
 
 /** Counts the values in all buckets that lie entirely above `value`. */
@@ -306,31 +285,24 @@ export function countAbove(histogram: Histogram, value: number): number {
 
 /** All non-empty buckets in ascending order, with their counts. */
 export function bucketsOf(histogram: Histogram): readonly (Bucket & { readonly count: number })[] {
-  const buckets: (Bucket & { readonly count: number })[] = [];
-  const blocks = blocksOf(histogram);
-  for (let block = 0; block < BLOCKS; block++) {
-    const counters = blocks[block];
-    if (counters === undefined) continue;
-    for (let slot = 0; slot < SUB_BUCKETS; slot++) {
-      const count = counters[slot]!;
-      if (count === 0) continue;
-      const { low, high } = narrow(histogram, block, slot);
-      buckets.push({ low, high, count });
-    }
-  }
-  const beyond = histogram.totals[BEYOND]!;
-  if (beyond > 0) buckets.push({ ...ENDLESS, count: beyond });
+  const { counters = NO_COUNTERS, few, totals } = histogram;
+  const buckets: (Bucket & { count: number })[] = [];
+  const append = (bucket: number, count: number) => {
+    const { low, high } = narrow(histogram, bucket);
+    if (buckets.at(-1)?.low === low) buckets.at(-1)!.count += count;
+    else buckets.push({ low, high, count });
+  };
+  for (const value of few) append(bucketOf(value), 1);
+  if (totals[ZEROS]! > 0) append(0, totals[ZEROS]!);
+  for (let i = 0; i < counters.length; i++) if (counters[i]! > 0) append(totals[FIRST]! + i, counters[i]!);
+  if (totals[BEYOND]! > 0) buckets.push({ ...ENDLESS, count: totals[BEYOND]! });
   return buckets;
 }
 
-function narrow(histogram: Histogram, block: number, slot: number): Bucket {
-  let width = 1;
-  for (let octave = 1; octave < block; octave++) width *= 2;
-  const low = block === 0 ? slot : (SUB_BUCKETS + slot) * width;
-  return {
-    low: Math.max(low, histogram.totals[MIN]!),
-    high: Math.min(low + width - 1, histogram.totals[MAX]!),
-  };
+function narrow({ totals }: Histogram, bucket: number): Bucket {
+  const width = powerOfTwo(Math.max(0, Math.floor(bucket / SUB_BUCKETS) - 1));
+  const low = bucket < SUB_BUCKETS ? bucket : (SUB_BUCKETS + (bucket % SUB_BUCKETS)) * width;
+  return { low: Math.max(low, totals[MIN]!), high: Math.min(low + width - 1, totals[MAX]!) };
 }
 
 /** Adds `high * 2^52 + low` to the sum without rounding. `low` may be up to 2^53 - 1. */
