@@ -70,7 +70,11 @@ export interface PastUse<V = unknown> extends Place {
 }
 
 export interface Past<V = unknown> {
-  /** Returns the entry, if it is still cached at `now`. `count` is the number of entries that the node stores itself. */
+  /**
+   * Returns the entry, if it is still cached at `now`. The next call may overwrite the object.
+   *
+   * @param count the number of entries that the node stores itself
+   */
   recall(place: Place, now: number, count: number, onEvicted?: () => void): Recalled<V> | undefined;
   /** The mean number of entries in the steady state. */
   count?(): number;
@@ -104,8 +108,8 @@ export class StartedCache<V> implements Cache<V> {
   private past: Past<V> | undefined = undefined;
   /** The names that have been used since the start. `past` is no longer consulted for them. */
   private known: KeySet | undefined = undefined;
-  /** If set, gives the value to keep in place of another, so that entries can share one. */
-  shared: ((value: V) => V) | undefined = undefined;
+  /** If set, it may give a value to keep in place of another, so that entries share one. */
+  shared: ((value: V) => V | undefined) | undefined = undefined;
 
   /** Creates the cache of a node. `prepared` is the last argument of `init`. */
   constructor(
@@ -210,7 +214,7 @@ export class StartedCache<V> implements Cache<V> {
   private learn(name: Json): boolean {
     if (this.known === undefined || !this.known.add(name)) return false;
     // A full cache has evicted all unused entries from before the run. Dropping `past` also limits the size of `known`.
-    if (!this.isPilot && this.cache.count() >= this.capacity) this.forgetPast();
+    if (this.cache.count() >= this.capacity && !this.isPilot) this.forgetPast();
     return this.past !== undefined;
   }
 
@@ -219,10 +223,11 @@ export class StartedCache<V> implements Cache<V> {
     const { format, cache } = this;
     const place = format.placeOf(name);
     const recalled =
-      place && this.past!.recall(place, this.clock.monotonicClock(), cache.count(), this.evicted);
+      place && this.past!.recall(place, this.clock.monotonicClock(), cache.lastCount(), this.evicted);
     if (recalled === undefined) return false;
-    const { value, expiresAt } = format.restore(recalled);
-    cache.restore({ key: name, value: this.shared?.(value) ?? value, expiresAt });
+    const shared = this.shared?.(recalled.value);
+    const own = shared === undefined ? format.restore(recalled) : recalled;
+    cache.restore({ key: name, value: shared ?? own.value, expiresAt: own.expiresAt });
     return true;
   }
 

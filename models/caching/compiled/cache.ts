@@ -79,7 +79,7 @@ export const cacheLowering: Lowering = {
 /** Nothing reads the times of an entry here, so those without a value can be one object. */
 const NULL_ENTRY = { result: ok(null), took: null, storedAt: -0 };
 const sharedEntry: State['entries']['shared'] = (entry) =>
-  entry.result === NULL_ENTRY.result ? NULL_ENTRY : entry;
+  entry.result === NULL_ENTRY.result ? NULL_ENTRY : undefined;
 
 type Action = 'read' | 'fill' | 'set' | 'delete';
 

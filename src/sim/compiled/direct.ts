@@ -19,6 +19,8 @@ import { RECENT, type Request, type Sender, UNLISTED } from './request.js';
 export interface DirectSender extends Sender {
   readonly flow: FlowRecorder;
   readonly timeout: Duration;
+  /** For the use of `DirectCalls`. */
+  line: Line | undefined;
   promote(request: Request): Attempt;
   expire(request: Request): void;
 }
@@ -53,7 +55,7 @@ function takeOpen(recent: readonly Request[]): readonly Request[] {
 }
 
 /** The timeout events of calls with equal timeouts. These are due in order, so only the first is in the loop. */
-interface Line {
+export interface Line {
   /** The instant and the `seq` of each event. Its request may have ended, and may be in use again. */
   readonly events: Ring<Request>;
   readonly first: Action;
@@ -79,13 +81,15 @@ export class DirectCalls {
     const { loop, recent } = this;
     this.recent = objectList();
     for (const request of takeOpen(recent)) {
-      const { timeout } = routeOf(request);
+      const route = routeOf(request);
+      const { timeout } = route;
       const at = request.dueAt + timeout;
       sweepOthersBefore(request.id);
       if (at <= loop.now) this.expire(request);
       else if (at > END_OF_TIME) promote(request);
       else {
-        const { events, first } = this.lines.get(timeout) ?? this.addLine(timeout);
+        route.line ??= this.lines.get(timeout) ?? this.addLine(timeout);
+        const { events, first } = route.line;
         request.timeoutSeq = loop.takeSeq();
         events.push(at, request.timeoutSeq, request);
         if (events.size === 1) loop.at(at, request.timeoutSeq, first);

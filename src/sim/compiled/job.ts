@@ -42,16 +42,15 @@ export class Job implements Event {
   /** The station of its work, and the arrival there. */
   station: Place | undefined = undefined;
   arrivedAt: Instant = -0;
-  /** The node's work time at which it is done, if the node's speed has ever changed. */
+  /** If the node's speed has ever changed, the node's work time at which it is done, and the `seq` of its first event. */
   ends: number | undefined = undefined;
+  order: number | undefined = undefined;
   /** The station at which it holds a server, and the arrival there. */
   held: Place | undefined = undefined;
   askedAt: Instant = -0;
   /** How long it has waited at each. They are `undefined` if a server was free. */
   waited: Duration | undefined = undefined;
   waitedToHold: Duration | undefined = undefined;
-  /** Its number among the work that its station has begun. */
-  order = 0;
   /** That of its node. It ends with a crash. */
   private readonly incarnation: number;
 

@@ -43,6 +43,7 @@ export class Loop extends Kernel {
   /** Changes when a cell of the record ends or is read. Until then, a writer may keep that cell. */
   epoch = 0;
   epochStart: Instant = -0;
+  epochLength: Duration = Number.POSITIVE_INFINITY;
   private epochEnd: Instant = Number.NEGATIVE_INFINITY;
   /** These are flushed before a cell ends, before an event of the kernel, and before the loop returns. */
   readonly tallies = objectList<{ flush(): void }>();
@@ -100,8 +101,9 @@ export class Loop extends Kernel {
   }
 
   at(at: Instant, seq: number, event: Event): void {
-    this.others.push(at, seq, event);
-    this.checkFrom(at);
+    event.at = at;
+    event.seq = seq;
+    if (this.wheel.hasEventAt(at) || !this.wheel.add(event, at - this.now)) this.overflow(event);
   }
 
   checkFrom(at: Instant): void {
@@ -109,7 +111,8 @@ export class Loop extends Kernel {
   }
 
   private overflow(event: Event): void {
-    this.at(event.at, event.seq, event);
+    this.others.push(event.at, event.seq, event);
+    this.checkFrom(event.at);
   }
 
   /** Cancels those of the events that {@link after} has scheduled and that have not run. */
@@ -171,18 +174,24 @@ export class Loop extends Kernel {
 
   private runToHorizon(maxEvents: number): void {
     const { wheel } = this;
-    for (let left = maxEvents | 0; left > 0; left--)
-      if (this.isInOrderFirst()) {
-        if (this.inOrderAt >= this.horizon) return;
-        this.now = this.inOrderAt;
-        this.events++;
-        this.shiftInOrder().run();
-      } else {
-        if (wheel.at >= this.horizon) return;
-        this.now = wheel.at;
-        this.events++;
-        wheel.shift().run();
-      }
+    const most = maxEvents | 0;
+    let count = 0;
+    try {
+      while (count < most)
+        if (this.isInOrderFirst()) {
+          if (this.inOrderAt >= this.horizon) return;
+          this.now = this.inOrderAt;
+          count++;
+          this.shiftInOrder().run();
+        } else {
+          if (wheel.at >= this.horizon) return;
+          this.now = wheel.at;
+          count++;
+          wheel.shift().run();
+        }
+    } finally {
+      this.events += count;
+    }
   }
 
   private isInOrderFirst(): boolean {
@@ -214,6 +223,7 @@ export class Loop extends Kernel {
       this.epoch++;
       this.epochStart = this.timeline!.borders[cell]!;
       this.epochEnd = this.timeline!.borders[cell + 1] ?? Infinity;
+      this.epochLength = this.epochEnd - this.epochStart;
     }
     const nearSeq = near === at ? seqOf(isInOrder ? this.firstInOrder : wheel.first) : Infinity;
     const seq = others.at === at ? Math.min(nearSeq, others.seq) : nearSeq;

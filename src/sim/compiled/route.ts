@@ -23,7 +23,7 @@ import { leavePool } from '../calls/slots.js';
 import { BACKLOG_MAX } from '../world/guards.js';
 import type { Node } from '../world/node.js';
 import { Call, ended } from './call.js';
-import type { DirectSender } from './direct.js';
+import type { DirectSender, Line } from './direct.js';
 import { type Caller, DEGRADED, KNOWN_NULL, OK, type Op, type Request, UNLISTED } from './request.js';
 import type { Endpoint, Tier } from './tier.js';
 
@@ -39,6 +39,7 @@ export class Route implements DirectSender {
   readonly from: NodeId;
   readonly flow: FlowRecorder;
   readonly timeout: Duration;
+  line: Line | undefined = undefined;
   /** Whether the policy allows every first attempt to be direct. */
   private readonly isAlwaysDirect: boolean;
   /** Set if every first attempt goes to this node. */

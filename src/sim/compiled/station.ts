@@ -6,7 +6,7 @@
 
 import { makeRoom } from '../../analysis/record/durations.js';
 import type { Gauge } from '../../analysis/record/gauge.js';
-import type { GaugeCell, VisitCell } from '../../analysis/record/time-series.js';
+import type { VisitCell } from '../../analysis/record/time-series.js';
 import type { Visit, VisitRecorder } from '../../analysis/record/visits.js';
 import { objectList } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
@@ -21,29 +21,20 @@ import { lengthOfWork, noteSlowed, workTime } from '../world/slowness.js';
 import type { OpenStation } from '../world/stations.js';
 import { type ByIndex, byIndex, itemAt, putAt } from './by-index.js';
 import type { Chore, Job, Jobs } from './job.js';
+import { Level } from './level.js';
 import type { Loop } from './loop.js';
-import type { Request } from './request.js';
-
-/** Stands for an unlimited number of servers, so that V8 keeps the counts as small integers. */
-const MANY = 2 ** 30;
+import type { Op, Request } from './request.js';
 
 export class Station implements OpenStation {
   // Each visit reads the first fields.
-  private inService = 0;
-  private queued = 0;
-  private peak = 0;
-  private begun = 0;
-  /** The levels are recorded up to `since`. `cell` is the current one if the epoch is that of the loop. */
-  private since: Instant = -0;
+  private readonly level: Level;
+  /** The last operation that has left, and the cell of its visits in that epoch of the loop. */
+  private lastOp: Op | undefined = undefined;
   private epoch = -1;
-  private cell: GaugeCell | undefined = undefined;
-  /** The index of the last operation that has left in this epoch, or -1, and the current cell of its visits. */
-  private lastOp = -1;
   private visitCell: VisitCell | undefined = undefined;
   /** Those of its node, which its `Server` sets. */
   jobs = undefined as unknown as Jobs;
   readonly loop: Loop;
-  private readonly servers: number;
   private readonly spans: TracedJobs | undefined;
   private readonly node: Node;
 
@@ -65,7 +56,6 @@ export class Station implements OpenStation {
   constructor(port: StationPort, node: Node, name: string, _index: number, spec: Resource) {
     this.node = node;
     this.loop = port.kernel as Loop;
-    this.servers = Math.min(spec.servers, MANY) | 0;
     this.spans = spec.isInternal
       ? undefined
       : port.spans && new TracedJobs(port.spans, node, port.spans.station(node, name, spec.servers));
@@ -77,6 +67,7 @@ export class Station implements OpenStation {
     this.visits = objectList();
     this.hasClasses = true;
     ({ series: this.series, gauge: this.gauge } = recordedStation(port.recorder, node, name, spec));
+    this.level = new Level(port, this.gauge, spec.servers, this.series !== undefined);
     if (this.series !== undefined) this.visitsOf(undefined);
   }
 
@@ -84,7 +75,7 @@ export class Station implements OpenStation {
   work(work: Duration, job: Job): void {
     job.arrivedAt = this.loop.now;
     job.waited = undefined;
-    if (this.enter() === true) this.begin(job, work);
+    if (this.level.enter() === true) this.begin(job, work);
     else {
       job.at = work;
       this.wait(work, job);
@@ -99,7 +90,7 @@ export class Station implements OpenStation {
 
   /** Asks for a thread or a connection until the job ends. If the request must wait, its job proceeds when it has one. */
   hold(request: Request): Job | undefined {
-    if (this.enter() === false) {
+    if (this.level.enter() === false) {
       request.at = this.loop.now;
       return void this.wait(Infinity, request);
     }
@@ -111,7 +102,7 @@ export class Station implements OpenStation {
 
   /** Records a rejection if the queue is full, and returns whether it is. */
   refuses(): boolean {
-    if (this.inService < this.servers || this.queued < this.spec.queueLimit) return false;
+    if (this.level.beyond < this.spec.queueLimit) return false;
     this.recordRejection('full');
     return true;
   }
@@ -131,23 +122,9 @@ export class Station implements OpenStation {
     this.leave(job);
   }
 
-  /** Records an arrival, and returns whether it has got a server. */
-  private enter(): boolean {
-    (this.epoch === this.loop.epoch ? this.integrate() : this.openCell()).offered++;
-    if (this.inService + this.queued === this.peak) this.raisePeak();
-    if (this.inService >= this.servers) return false;
-    this.inService++;
-    return true;
-  }
-
-  private raisePeak(): void {
-    this.peak++;
-    this.port.onNewJob();
-  }
-
   private wait(work: Duration, waiter: Job | Request): void {
     waiter.next = undefined;
-    if (this.queued++ === 0) this.first = waiter;
+    if (this.first === undefined) this.first = waiter;
     else this.last!.next = waiter;
     this.last = waiter;
     this.spans?.changed('waits', waiter, work);
@@ -155,7 +132,6 @@ export class Station implements OpenStation {
 
   private begin(job: Job, work: Duration): void {
     job.station = this;
-    job.order = this.begun++;
     if (this.spans !== undefined) this.spans.changed('began', job, work);
     if (this.node.fullSpeed === false) this.beginSlowly(job, work);
     else this.loop.after(work, job);
@@ -177,24 +153,21 @@ export class Station implements OpenStation {
       this.epoch === loop.epoch &&
       job.waited === undefined &&
       job.chore === undefined &&
-      job.request.op.index === this.lastOp &&
+      job.request.op === this.lastOp &&
       job.arrivedAt >= loop.epochStart
     ) {
       const visits = this.visitCell!;
-      this.integrate().completed++;
       if (visits.size === visits.batch.length) makeRoom(visits);
       visits.batch[visits.size++] = loop.now - job.arrivedAt;
     } else this.recordVisit(job);
     if (this.spans !== undefined) this.spans.left(job);
-    if (this.queued === 0) this.inService--;
-    else this.admitNext();
+    if (this.level.leave() === true) this.admitNext();
   }
 
   private admitNext(): void {
     const { loop } = this;
     const waiter = this.first!;
     this.first = waiter.next as Job | Request | undefined;
-    this.queued--;
     if (waiter.isMessage) {
       const job = this.grant(waiter);
       job.askedAt = waiter.at;
@@ -211,53 +184,17 @@ export class Station implements OpenStation {
   /** Records any visit, and keeps its cell for the next one if nothing watches them. */
   private recordVisit(job: Job): void {
     const { loop, awaited } = this;
-    const cell = this.epoch === loop.epoch ? this.integrate() : this.settle();
     if (this.series !== undefined) {
-      const op = job.chore === undefined ? job.request.op.index : -1;
-      const visits = (op < 0 ? undefined : itemAt(this.visitsByOp, op)) ?? this.visitsFor(job);
-      (cell ?? this.gauge.current()).completed++;
+      const op = job.chore === undefined ? job.request.op : undefined;
+      const visits = (op && itemAt(this.visitsByOp, op.index)) ?? this.visitsFor(job);
       visits.ended(job);
-      if (op !== this.lastOp && job.arrivedAt >= loop.epochStart && !visits.isWatched) {
-        this.lastOp = awaited !== undefined && awaited.before > loop.epochStart ? -1 : op;
+      if ((op !== this.lastOp || this.epoch !== loop.epoch) && !visits.isWatched) {
+        this.lastOp = awaited !== undefined && awaited.before > loop.epochStart ? undefined : op;
+        this.epoch = loop.epoch;
         this.visitCell = visits.current();
       }
     }
     if (awaited !== undefined && job.arrivedAt < awaited.before) awaited.left();
-  }
-
-  /** Records the levels up to now, as `Gauge` does within one cell. */
-  private integrate(): GaugeCell {
-    const { inService, queued } = this;
-    const cell = this.cell!;
-    const { now } = this.loop;
-    const time = now - this.since;
-    this.since = now;
-    if (time === 0) return cell;
-    cell.busy += time * inService;
-    cell.present += time * (inService + queued);
-    if (inService > cell.busyMax) cell.busyMax = inService;
-    if (queued === 0) return cell;
-    cell.waiting += time * queued;
-    if (queued > cell.queueMax) cell.queueMax = queued;
-    return cell;
-  }
-
-  /** Lets the gauge record the levels up to now, in any number of cells. */
-  private settle(): undefined {
-    this.gauge.set(this.inService, this.queued, this.since);
-    this.gauge.set(0);
-    this.since = this.loop.now;
-  }
-
-  /** The cell is kept unless something watches each change. */
-  private openCell(): GaugeCell {
-    const { onArrival } = this.port.recorder;
-    this.settle();
-    this.lastOp = -1;
-    if (onArrival === undefined && this.gauge.listeners.length === 0) this.epoch = this.loop.epoch;
-    if (this.series !== undefined) onArrival?.('station');
-    this.cell = this.gauge.current();
-    return this.cell;
   }
 
   private visitsFor(job: Job): VisitRecorder {
@@ -291,6 +228,7 @@ export class Station implements OpenStation {
     if (node.slowness !== 1) noteSlowed(node);
     job.ends = workTime(node, loop.now) + work;
     loop.after(lengthOfWork(node, work), job);
+    job.order = job.seq;
   }
 
   /** After a pause, the event of a job comes too early. */
@@ -303,7 +241,7 @@ export class Station implements OpenStation {
 
   catchUp(job: Job): void {
     const { node, loop } = this;
-    job.ends ??= job.at;
+    if (job.ends === undefined) [job.ends, job.order] = [job.at, job.seq];
     if (node.mode === 'paused') node.frozen.push(job as Node['frozen'][number]);
     else loop.after(Math.max(0, lengthOfWork(node, job.ends - workTime(node, loop.now))), job);
   }
@@ -326,9 +264,8 @@ export class Station implements OpenStation {
       if (this.awaited !== undefined && visit.arrivedAt < this.awaited.before) this.awaited.left();
       this.spans?.left(each);
     }
-    this.settle();
+    this.level.clear();
     this.first = this.last = undefined;
-    this.inService = this.queued = 0;
   }
 
   thaw(): void {}
@@ -337,13 +274,12 @@ export class Station implements OpenStation {
 
   awaitJobs(before: Instant, left: () => void): number {
     this.awaited = { before, left };
-    this.lastOp = -1;
+    this.lastOp = undefined;
     return this.present().filter((each) => this.arrivalOf(each) < before).length;
   }
 
-  /** The reading settles the gauge, and then takes that back. */
   recordUnfinished(): void {
-    this.gauge.set(this.inService, this.queued, this.since);
+    this.level.record();
     if (this.series === undefined) return;
     const visits = this.visitsOf(undefined);
     const present = this.present();
@@ -353,21 +289,21 @@ export class Station implements OpenStation {
   }
 
   occupancy() {
-    return { waiting: this.queued, inService: this.inService };
+    return { waiting: this.level.queued, inService: this.level.inService };
   }
 
   usage(): ResourceUsage {
-    this.settle();
+    this.level.settle();
     const { busy, present } = this.gauge.total();
     return { servers: this.spec.servers, busy, present };
   }
 
   queueLength(): number {
-    return this.queued;
+    return this.level.queued;
   }
 
   backlog(): number {
-    return this.spec.isInternal ? 0 : this.queued;
+    return this.spec.isInternal ? 0 : this.level.queued;
   }
 
   /** Of the general engine, only the handshake of a connection has work at a compiled node. */
@@ -381,7 +317,7 @@ export class Station implements OpenStation {
   readonly onTimer = unused;
 
   private jobsInService(): Job[] {
-    return this.inService === 0
+    return this.level.inService === 0
       ? []
       : this.jobs.all.filter(({ station, held }) => station === this || held === this);
   }
@@ -389,7 +325,7 @@ export class Station implements OpenStation {
   private working(): Job[] {
     return this.jobsInService()
       .filter(({ station }) => station === this)
-      .sort((a, b) => a.order - b.order);
+      .sort((a, b) => (a.order ?? a.seq) - (b.order ?? b.seq));
   }
 
   private waiters(): (Job | Request)[] {

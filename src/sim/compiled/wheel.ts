@@ -28,7 +28,7 @@ export class Wheel {
   private size = 0;
   private firstBucket = 0;
 
-  /** Adds an event whose `seq` is the highest so far, `delay` before it is due. Returns false if it does not fit. */
+  /** Adds an event after all others of its instant, `delay` before it is due. Returns false if it does not fit. */
   add(event: Event, delay: Duration): boolean {
     if (!(delay < this.reach)) return false;
     const { at } = event;
@@ -55,6 +55,12 @@ export class Wheel {
       this.firstBucket = bucket;
     }
     return true;
+  }
+
+  hasEventAt(at: Instant): boolean {
+    let each = this.buckets[(at * this.perNs) & MASK];
+    while (each !== undefined && each.at < at) each = each.next;
+    return each?.at === at;
   }
 
   /** Removes the first event. */

@@ -70,8 +70,11 @@ export function usedWithin(load: KeyLoad, time: number): number {
   return ((1 - unused) * uses) / (uses + deletes);
 }
 
-/** What the sample of one key draws on. */
+/** What the sample of one key draws on, and the times of its entry. */
 export interface History {
+  storedAt: number;
+  usedAt: number;
+  expiresAt: number;
   /** The next uniform number. */
   draw(): number;
   /** Whether an entry with this idle time at time 0 has been evicted since. */
@@ -83,14 +86,9 @@ const exponential = (mean: number, history: History) =>
 
 /**
  * Samples the entry that the first lookup of a run finds at time `now`. It goes back in time to the last write or to a
- * lookup that must have missed, and then follows the entry forward.
+ * lookup that must have missed, and then follows the entry forward. Returns whether there is one, and sets its times in `history`.
  */
-export function sampleEntry(
-  load: KeyLoad,
-  lifetime: Lifetime,
-  now: number,
-  history: History,
-): ReturnType<typeof followEntry> {
+export function sampleEntry(load: KeyLoad, lifetime: Lifetime, now: number, history: History): boolean {
   const { lookups, deletes, writes } = load;
   if (lifetime.ttl < Infinity || lookups.length !== 1 || lookups[0]!.dead > 0)
     return followEntry(load, lifetime, now, history);
@@ -98,11 +96,11 @@ export function sampleEntry(
   history.draw();
   const lookedUpAt = -exponential(lookups[0]!.wait, history);
   const changedAt = -exponential(1 / (deletes + writes), history);
-  if (lookedUpAt <= changedAt && history.draw() * (deletes + writes) >= writes) return undefined;
+  if (lookedUpAt <= changedAt && history.draw() * (deletes + writes) >= writes) return false;
   const usedAt = Math.max(lookedUpAt, changedAt);
-  return history.isEvicted(-usedAt)
-    ? undefined
-    : { storedAt: Math.floor(usedAt), usedAt: Math.floor(usedAt), expiresAt: Infinity };
+  history.storedAt = history.usedAt = Math.floor(usedAt);
+  history.expiresAt = Infinity;
+  return !history.isEvicted(-usedAt);
 }
 
 function followEntry(
@@ -110,7 +108,7 @@ function followEntry(
   { ttl, jitter, refreshAhead, idleMax }: Lifetime,
   now: number,
   history: History,
-): { readonly storedAt: number; readonly usedAt: number; readonly expiresAt: number } | undefined {
+): boolean {
   const draw = () => history.draw();
   const life = () => (jitter === 0 ? ttl : ttl * (1 - jitter * draw()));
   const arriving = pick(lookups, (each) => each.rate * gapBeyond(each, now), draw());
@@ -142,7 +140,7 @@ function followEntry(
   }
   if (begins === 'change' && draw() * changes < writes) times.push(changedAt);
   const usedAt = times[0];
-  if (usedAt === undefined || history.isEvicted(-usedAt)) return undefined;
+  if (usedAt === undefined || history.isEvicted(-usedAt)) return false;
   let storedAt = times.at(-1)!;
   let expiresAt = storedAt + life();
   if (begins === 'unknown' && ttl < Infinity) {
@@ -157,7 +155,10 @@ function followEntry(
       storedAt = times[i]!;
       expiresAt = storedAt + life();
     }
-  return { storedAt: Math.floor(storedAt), usedAt: Math.floor(usedAt), expiresAt: Math.floor(expiresAt) };
+  history.storedAt = Math.floor(storedAt);
+  history.usedAt = Math.floor(usedAt);
+  history.expiresAt = Math.floor(expiresAt);
+  return true;
 }
 
 /** The integral of e^(-rate t) from 0 to `time`. */

@@ -3,7 +3,7 @@
  * share random numbers.
  */
 import { createStreams, drawFrom, hashOf, mix } from '../../../../src/plugin.js';
-import type { Behaviour, Past } from '../../start.js';
+import type { Behaviour, Past, Recalled } from '../../start.js';
 import { type History, sampleEntry } from './key.js';
 import { pastUses, replaySpan } from './replay.js';
 import { firstAbove, type Steady, type SteadyStates } from './steady.js';
@@ -42,20 +42,22 @@ export function pastOf(
       if (load === undefined) return undefined;
       const stored = own!.stored[key % own!.stored.length]!;
       history.begin(mix(own!.salt, key), count, onEvicted);
-      const entry = sampleEntry(load, stored, now + span, history);
-      if (entry === undefined) return undefined;
-      return {
-        value: stored.value,
-        storedAt: entry.storedAt - span,
-        usedAt: entry.usedAt - span,
-        expiresAt: entry.expiresAt - span,
-      };
+      if (!sampleEntry(load, stored, now + span, history)) return undefined;
+      history.value = stored.value;
+      history.storedAt -= span;
+      history.usedAt -= span;
+      history.expiresAt -= span;
+      return history;
     },
   };
 }
 
 /** One object serves all keys of a node in turn. */
-class KeyHistory implements History {
+class KeyHistory implements History, Recalled {
+  value: unknown = undefined;
+  storedAt = -0;
+  usedAt = -0;
+  expiresAt = -0;
   private seed = -0;
   private draws = 0;
   private count = 0;

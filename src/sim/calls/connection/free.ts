@@ -19,6 +19,13 @@ export class FreeConnections<C extends Linked<C>> {
     return to === undefined ? this.newest : this.byNode.get(to)?.at(-1);
   }
 
+  /** Removes the most recently freed connection to a node, if it passes the test. */
+  take(to: NodeId, isWanted: (connection: C) => boolean): C | undefined {
+    const list = this.byNode.get(to);
+    if (list === undefined || list.length === 0 || !isWanted(list[list.length - 1]!)) return undefined;
+    return this.unlink(list.pop()!);
+  }
+
   /** Those to one node. */
   to(node: NodeId): readonly C[] {
     return this.byNode.get(node) ?? [];
@@ -37,10 +44,14 @@ export class FreeConnections<C extends Linked<C>> {
   }
 
   remove(connection: C): void {
-    if (!without(this.listOf(connection), connection)) return;
+    if (without(this.listOf(connection), connection)) this.unlink(connection);
+  }
+
+  private unlink(connection: C): C {
     this.link(connection.older, connection.newer);
     connection.older = undefined;
     connection.newer = undefined;
+    return connection;
   }
 
   private listOf({ to }: C): C[] {

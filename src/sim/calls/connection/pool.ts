@@ -83,6 +83,7 @@ export class Connection {
 }
 
 const isIdle = ({ state, attempts }: Connection): boolean => state === 'open' && attempts.length === 0;
+const isAccepted = ({ server }: Connection): boolean => server !== undefined;
 
 export class ConnectionPool implements Transport<Attempt, Operation> {
   readonly connectTimeout: Duration;
@@ -118,10 +119,7 @@ export class ConnectionPool implements Transport<Attempt, Operation> {
 
   /** Takes an idle connection that the server knows, for a direct call of the compiled tier. The pool must be `FREE`. */
   borrow(to: NodeId): Connection | undefined {
-    const connection = this.free.last(to);
-    if (connection?.server === undefined) return undefined;
-    this.free.remove(connection);
-    return connection;
+    return this.free.take(to, isAccepted);
   }
 
   giveBack(connection: Connection): void {
