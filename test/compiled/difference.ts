@@ -59,7 +59,10 @@ export function compareEngines(scenario: Scenario, seed: string, isTraced = fals
 export function differenceAfterReadings(scenarios: readonly Scenario[], seed: string): string | undefined {
   const [general, compiled] = (['general', 'auto'] as const).map((engine) => {
     const run = new Run(scenarios[0]!, models, { seed, engine });
-    return scenarios.map((each) => run.read(each, { seed, engine }).record);
+    return scenarios.map((each) => {
+      invariant(run.canReach(each, { seed, engine }), 'the run can go on to the next duration');
+      return run.read(each, { seed, engine }).record;
+    });
   });
   invariant(compiled![0]!.engine.name === 'compiled', 'the scenario compiles');
   return differenceOf(general!.map(comparable), compiled!.map(comparable), 'readings');

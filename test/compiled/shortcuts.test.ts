@@ -14,7 +14,7 @@ test('the systems that catch slips agree without one', () => {
 });
 
 test('the hits of a cache are complete in each reading of a run that goes on', () => {
-  const scenarios = ['853ms', '1s'].map((duration) => scenarioOf(CACHED, { duration }));
+  const scenarios = ['860ms', '1s'].map((duration) => scenarioOf(CACHED, { duration }));
   expect(differenceAfterReadings(scenarios, '1')).toBeUndefined();
 });
 

@@ -14,8 +14,10 @@ const COPY_MS_MAX = 600_000;
 const SLIPS = {
   'a message loses a tie with work': ['loop', 'seqOf(this.firstInOrder) < seqOf(wheel.first)', 'false'],
   'simultaneous work ends in reverse order': ['wheel', 'next.at <= at', 'next.at < at'],
-  'a queue admits one request too many': ['station', 'this.queued < this.spec', 'this.queued <= this.spec'],
-  'waiting jobs are not present': ['station', 'time * (inService + queued)', 'time * inService'],
+  'a queue admits one request too many': ['station', 'beyond < this.spec', 'beyond <= this.spec'],
+  'waiting jobs are busy': ['level', 'cell.busy += present - waiting', 'cell.busy += present'],
+  'a level that lasts for no time is a maximum': ['level', 'else if (time > 0)', 'else'],
+  'a timeout loses a tie with later work': ['loop', 'this.wheel.hasEventAt(at) || ', ''],
   'a timeout is 1 ns late': ['direct', 'request.dueAt + timeout', 'request.dueAt + timeout + 1'],
   'a crash resets no direct call': ['route', 'request.outcome === null', 'false'],
   'a failure after a write has no effect': ['task', 'if (isRead === false) this.hasChanged = true;', ''],

@@ -188,7 +188,8 @@ export class Station implements OpenStation {
       const op = job.chore === undefined ? job.request.op : undefined;
       const visits = (op && itemAt(this.visitsByOp, op.index)) ?? this.visitsFor(job);
       visits.ended(job);
-      if ((op !== this.lastOp || this.epoch !== loop.epoch) && !visits.isWatched) {
+      const isKept = op === this.lastOp && this.epoch === loop.epoch;
+      if (!isKept && job.arrivedAt >= loop.epochStart && !visits.isWatched) {
         this.lastOp = awaited !== undefined && awaited.before > loop.epochStart ? undefined : op;
         this.epoch = loop.epoch;
         this.visitCell = visits.current();

@@ -176,14 +176,15 @@ describe('limits', () => {
 
   test('memory depends on the range of the values, and is bounded', () => {
     const narrow = histogramOf(Array.from({ length: 10_000 }, (_, i) => 1_000_000 + i * 100));
-    expect(narrow.blocks.filter((block) => block !== undefined).length).toBeLessThanOrEqual(3);
-    expect(histogramOf([1, 1e6, 1e12]).blocks).toEqual([]);
+    expect(narrow.counters!.length).toBe(2 * 128);
+    recordValue(narrow, 0);
+    expect(narrow.counters!.length).toBe(2 * 128);
+    expect(histogramOf([1, 1e6, 1e12]).counters).toBeUndefined();
     const wide = histogramOf(Array(20).fill(1));
     for (let k = 0; k < 53; k++) recordValue(wide, 2 ** k);
     recordValue(wide, 0);
     recordValue(wide, Number.MAX_SAFE_INTEGER);
-    expect(wide.blocks.length).toBe(47);
-    expect(wide.blocks.every((block) => block?.length === 128)).toBe(true);
+    expect(wide.counters!.length).toBe(47 * 128);
   });
 });
 
