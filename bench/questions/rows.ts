@@ -74,9 +74,10 @@ export const ROWS: Readonly<Record<string, Row>> = {
   'nightly-invoices': row('run', 3, [PASS, bound('lag(jobs)', 'pass', about(42 * 60_000))]),
   'slow-answers': row('run', 0.7, [PASS]),
   'raft-ten-seconds': row('run', 1.5, [PASS, bound('p99(app)', 'pass', about(10))]),
+  // The peak needs 6.25 nodes at the target of 60 %. Six are 62.5 % busy, which is within the autoscaler's tolerance of 10 %.
   'whole-day': row('run', 10, [
     PASS,
-    ({ sizes }) => within('the peak size', sizes?.find(({ group }) => group === 'api')?.peak, [7, 7]),
+    ({ sizes }) => within('the peak size', sizes?.find(({ group }) => group === 'api')?.peak, [6, 7]),
   ]),
   'kafka-outage': row('run', 10, [PASS, bound('lag(enricher)', 'pass', [120_000, 135_000])], {
     bytesPerJobMax: 600e6,

@@ -254,6 +254,8 @@ export interface Load extends Sized {
   readonly isRead: boolean;
   /** The `burst` of the call that brought the request, or 0. */
   readonly burst: number;
+  /** The share of such requests that their callers send to the primary, from 0 to 1. A sticky caller may stay with any node. */
+  readonly primaryShare: number;
   /** Requests per second at the whole group, of the listed operations or kinds, or of all. It is 0 in the first pass. */
   rate(...operations: readonly string[]): number;
   /** Like `rate`, but a batch counts once for each of its items. */

@@ -5,10 +5,15 @@ import { bottlenecks, type System, systemOf } from './systems.js';
 
 const SYSTEMS = 300;
 
-function missOf({ title, scenario, capacity, bottleneck }: System, settings = {}): string[] {
+function missOf(
+  { title, scenario, capacity, unbatchedCapacity, bottleneck }: System,
+  settings = {},
+): string[] {
   const found = bottleneckOf(scenario, settings);
   const planted = `${bottleneck.group} ${bottleneck.resource}`;
-  return found.named === planted && Math.abs(found.capacity / capacity - 1) < 0.01
+  return found.named === planted &&
+    found.capacity > 0.99 * unbatchedCapacity &&
+    found.capacity < 1.01 * capacity
     ? []
     : [`${title}: ${found.capacity.toFixed(1)}/s by ${found.named}; planted: ${capacity}/s by ${planted}`];
 }

@@ -29,6 +29,8 @@ export interface Built {
   readonly latency: number;
   /** The resource that saturates at `site.capacity`, as results name it. */
   readonly resource?: { readonly group: string; readonly resource: string };
+  /** The share of the capacity that remains if batches do not grow with the load, as `estimate` assumes below it. */
+  readonly unbatched?: number;
   /** Measures of the time until completion, for work that continues after the response. */
   readonly delays?: readonly string[];
   /** Entries of `clients`, for groups that send no requests. */

@@ -16,6 +16,8 @@ export interface System {
   readonly scenario: Readonly<Record<string, unknown>>;
   /** In requests per second. By default, every other resource saturates at twice this load or more. */
   readonly capacity: number;
+  /** The same if batches do not grow with the load. */
+  readonly unbatchedCapacity: number;
   readonly bottleneck: NonNullable<Built['resource']>;
   /** The first node group of each part. */
   readonly groups: readonly string[];
@@ -89,6 +91,7 @@ export function systemOf(number: number, load?: number, capacities: Capacities =
     title: `${number}: ${title}`,
     scenario,
     capacity,
+    unbatchedCapacity: capacity * (built[at]!.unbatched ?? 1),
     bottleneck: built[at]!.resource!,
     groups,
     sites: { planted: groups[at]!, second: groups[second]! },

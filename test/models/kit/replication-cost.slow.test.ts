@@ -210,3 +210,16 @@ test.each(['none', 'etcd'])(
     expect(Math.abs(ratio - 1)).toBeLessThan(0.1);
   },
 );
+
+test.each([
+  ['write', 'round-robin'],
+  ['read', 'round-robin'],
+  ['write', 'primary'],
+])('the estimate of a %s to etcd with the balance %s counts the way through a follower', (f, balance) => {
+  const store = { model: 'consensus/raft', params: { like: 'etcd' }, disk: { sync: '0ms' } };
+  const more = { duration: '20s', warmUp: '4s', network: { latency: '1ms' }, expect: ['mean(app) < 1s'] };
+  const app = { arrivals: 'constant(10/s)', from: '3s', operations: { [f]: '100%' }, balance };
+  const text = textOf(store, 3, app, more);
+  const ratio = (1e9 * estimated(text).clients[0]!.latency_s) / evaluated(text).evaluations[0]!.value!;
+  expect(Math.abs(ratio - 1)).toBeLessThan(0.05);
+});

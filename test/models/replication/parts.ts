@@ -51,6 +51,7 @@ export const parts: Parts = [
           [site.name]: { model: 'replication/leader-follower', count: 2, params, disk: { sync: '0ms' } },
         },
         latency: 1.02 * work,
+        unbatched: 1 / 1.02,
         resource: { group: site.name, resource: 'cores' },
       };
     },

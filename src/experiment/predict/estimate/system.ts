@@ -40,6 +40,7 @@ import { holdSessions, walkPush, withHandshake } from './sessions.js';
 import {
   affinityOf,
   atBusiest,
+  atPrimary,
   nodesFor,
   type Skew,
   type Spread,
@@ -235,7 +236,7 @@ export class System implements Surroundings {
 
   /** The load that a visit's demand function sees. If `of` is a name service, returns the load on that service. */
   load(current: Visit, of = current.group): Load {
-    const { source, group, operation, burst } = current;
+    const { source, group, operation, burst, spread, busiest } = current;
     const { kinds } = this;
     const isCounted = (visit: Visit, listed: readonly string[]) =>
       visit.group === of &&
@@ -250,6 +251,9 @@ export class System implements Surroundings {
       group: this.member,
       operation,
       burst,
+      primaryShare: busiest?.affinity
+        ? 1 / of.nodes
+        : atPrimary(spread, of.nodes) / (totalOf(spread, of.nodes) || 1),
       kind: kinds.kindOf(operation),
       isRead: kinds.isRead(operation),
       rate: (...listed) =>
