@@ -24,6 +24,25 @@ test.each(['sticky', 'round-robin'])('a client with the balance %s times out ali
   );
 });
 
+test('work that ends on the border of a cell is recorded alike', () => {
+  const text = `
+duration: 1s
+warmUp: 0s
+network: { latency: 0ms }
+nodes: { api: { model: service, params: { operations: [ wait 20ms ] } } }
+clients: { users: { target: api, arrivals: constant(10/s) } }`;
+  expect(compareEngines(scenarioOf(text), '1')).toMatchObject(EQUAL);
+});
+
+test('sums beyond 2^53 are rounded alike', () => {
+  const text = `
+duration: 10d
+warmUp: 0s
+nodes: { api: { model: service, params: { threads: 100, operations: [ wait exponential(5d) ] } } }
+clients: { users: { target: api, arrivals: poisson(20/h), timeout: 1s } }`;
+  expect(compareEngines(scenarioOf(text), '1')).toMatchObject(EQUAL);
+});
+
 test('both engines trace the same sample of the operations', () => {
   const scenario = scenarioOf(TIMING_OUT, { 'clients.users.arrivals': 'poisson(4000/s)' });
   expect(simulateAndFollow(scenario, models, { seed: '1' }, 'system').traced?.sampled).toBeDefined();

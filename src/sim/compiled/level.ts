@@ -2,7 +2,8 @@
  * The number of jobs at a station, and its record in a `Gauge`.
  *
  * A gauge adds the area under the level at each change. Here the area is the present level times the time since an earlier
- * instant, plus a correction, and most changes only add to the correction. Sums of integers are exact, so the record is the same.
+ * instant, plus a correction, and most changes only add to the correction. The gauge lags behind until `settle` or `record`.
+ * Sums of integers below 2^53 are exact, so the record is the same.
  */
 
 import type { Gauge } from '../../analysis/record/gauge.js';
@@ -112,7 +113,8 @@ export class Level {
   /** Gives the gauge what is held back, and the levels. Only a reading may call this alone, because its writes are taken back. */
   record(): void {
     const { gauge, present, waiting, highest, servers, arrivals } = this;
-    if (this.jobsBefore >= 0) {
+    // A station without metrics does not count a departure, which therefore opens no cell.
+    if (this.jobsBefore >= 0 && (this.hasMetrics || arrivals > 0 || highest > -servers)) {
       const cell = gauge.at(this.since);
       cell.offered += arrivals;
       if (this.hasMetrics) cell.completed += this.jobsBefore + arrivals - (this.beyond + servers);

@@ -57,7 +57,7 @@ export class Loop extends Kernel {
   private fittedEvents = 0;
   /** The events that fit into neither. */
   private readonly others = new Heap<Event>();
-  /** The kernel's own events: timeouts, faults and health checks. */
+  /** The kernel's own events, such as faults, health checks and the timers of the call engine. */
   private readonly control: Heap<number>;
   /** Before this instant, nothing can happen but the events of the list and the wheel. */
   private horizon: Instant = Number.NEGATIVE_INFINITY;

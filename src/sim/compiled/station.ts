@@ -284,9 +284,15 @@ export class Station implements OpenStation {
     if (this.series === undefined) return;
     const visits = this.visitsOf(undefined);
     const present = this.present();
-    for (let i = 0; i < present.length; i++)
-      if (visits.isWatched) visits.unfinished(this.visitOf(present[i]!));
-      else visits.unfinishedSince(this.arrivalOf(present[i]!));
+    if (visits.isWatched) {
+      const all = present.map((each) => this.visitOf(each));
+      for (const visit of all.sort((a, b) => a.arrivedAt - b.arrivedAt)) visits.unfinished(visit);
+      return;
+    }
+    const arrivals = new Float64Array(present.length);
+    for (let i = 0; i < arrivals.length; i++) arrivals[i] = this.arrivalOf(present[i]!);
+    arrivals.sort();
+    for (let i = 0; i < arrivals.length; i++) visits.unfinishedSince(arrivals[i]!);
   }
 
   occupancy() {

@@ -247,7 +247,9 @@ export class Station implements NodeResource, JobOwner {
   }
 
   recordUnfinished(): void {
-    for (const job of this.allJobs()) this.visitsOf(undefined)?.unfinished(job);
+    // The sum of their ages may be rounded, so both engines add them in the order of arrival.
+    for (const job of this.allJobs().toSorted((a, b) => a.arrivedAt - b.arrivedAt))
+      this.visitsOf(undefined)?.unfinished(job);
   }
 
   // ---- internals
