@@ -108,7 +108,7 @@ export class StartedCache<V> implements Cache<V> {
   private past: Past<V> | undefined = undefined;
   /** The names that have been used since the start. `past` is no longer consulted for them. */
   private known: KeySet | undefined = undefined;
-  /** If set, it may give a value to keep in place of another, so that entries share one. */
+  /** If set, it may give a value to keep in place of another, so that entries share one. That value bypasses `Format.restore`. */
   shared: ((value: V) => V | undefined) | undefined = undefined;
 
   /** Creates the cache of a node. `prepared` is the last argument of `init`. */

@@ -4,8 +4,9 @@
  * The buckets are log-linear, as in HdrHistogram (G. Tene). Each octave [2^k, 2^(k+1)) has 128 equal buckets, so the
  * middle of a bucket is within 1/256 (0.39 %) of any value in it. Values below 256 are exact.
  *
- * Only the octaves from the smallest positive value to the largest one have counters, which take 1 KiB each. Most latency
- * histograms take 3 to 10 KiB, and none more than 47 KiB. The first 64 values are kept in a list instead, because short runs have many nearly empty histograms.
+ * Only the octaves from the smallest positive value to the largest one have counters, which take 1 KiB each. Latencies
+ * from 1 ms to 1 s take 11 KiB, and no histogram more than 47 KiB. The first 64 values are kept in a list instead, because
+ * short runs have many nearly empty histograms.
  *
  * A value may be infinite, such as the latency of a request without a response. Infinite values count in quantiles, but
  * not in the mean and the maximum.
@@ -138,6 +139,7 @@ export function recordValues(histogram: Histogram, values: readonly number[], co
     sum += value;
   }
   if (count > FEW_MAX) useCounters(histogram);
+  // Zeros among other values, huge values and invalid ones are recorded one by one.
   const isUsual = least >= 0 && (least > 0 || most === 0) && most < SUMMED_MAX && Number.isInteger(sum);
   if (!isUsual || count === 0 || histogram.counters === undefined) {
     for (let i = 0; i < count; i++) recordValue(histogram, values[i]!);

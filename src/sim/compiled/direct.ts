@@ -19,7 +19,7 @@ import { RECENT, type Request, type Sender, UNLISTED } from './request.js';
 export interface DirectSender extends Sender {
   readonly flow: FlowRecorder;
   readonly timeout: Duration;
-  /** For the use of `DirectCalls`. */
+  /** The line of its timeout, once `DirectCalls` has looked that up. */
   line: Line | undefined;
   promote(request: Request): Attempt;
   expire(request: Request): void;
