@@ -1,4 +1,4 @@
-/** Systems for the shortcuts that generated ones rarely take: a `Tally` that holds hits back, and `Route.expire`. */
+/** Systems for the shortcuts that generated ones rarely take: a `Tally` that holds hits back, `Route.expire`, and `Loop.at` with a tie. */
 
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { parsed } from '../support/evaluated.js';
@@ -15,6 +15,15 @@ duration: 1s
 warmUp: 0s
 nodes: { api: { model: service, count: 2, params: { operations: [ wait exponential(5ms) ] } } }
 clients: { users: { target: api, arrivals: poisson(300/s), timeout: 10ms } }`;
+
+/** Some operations of `others` begin at the instant at which one of `users` times out. */
+export const TIED = `
+duration: 1s
+warmUp: 0s
+nodes: { api: { model: service, params: { operations: [ wait 20ms ] } } }
+clients:
+  users: { target: api, arrivals: constant(1000/s), timeout: 10ms }
+  others: { target: api, arrivals: constant(250/s), timeout: 1s }`;
 
 export function scenarioOf(text: string, settings: Record<string, string> = {}): Scenario {
   const read = parsed(text, settings);

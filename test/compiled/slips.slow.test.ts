@@ -17,7 +17,6 @@ const SLIPS = {
   'a queue admits one request too many': ['station', 'beyond < this.spec', 'beyond <= this.spec'],
   'waiting jobs are busy': ['level', 'cell.busy += present - waiting', 'cell.busy += present'],
   'a level that lasts for no time is a maximum': ['level', 'else if (time > 0)', 'else'],
-  'a timeout loses a tie with later work': ['loop', 'this.wheel.hasEventAt(at) || ', ''],
   'a timeout is 1 ns late': ['direct', 'request.dueAt + timeout', 'request.dueAt + timeout + 1'],
   'a crash resets no direct call': ['route', 'request.outcome === null', 'false'],
   'a failure after a write has no effect': ['task', 'if (isRead === false) this.hasChanged = true;', ''],
@@ -38,6 +37,7 @@ const SLIPS = {
 
 /** The systems of `shortcuts.ts` catch these. */
 const SLIPS_IN_SHORTCUTS = {
+  'a timeout loses a tie with a later event': ['loop', 'this.wheel.hasEventAt(at) || ', ''],
   'a tally drops what it has held back': ['tally', 'this.record(this.count)', '{}'],
   'the timeout of a client is not a failed attempt': ['route', 'flow.attemptFailed(dueAt, TIMEOUT);', ''],
 } as const;
