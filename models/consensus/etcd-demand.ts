@@ -15,7 +15,9 @@ export function etcdDemand(
   const atLeader = leaderDemand(load, { acks: majorityOf(nodes) - 1, reads, exchange: EXCHANGE, work });
   if (nodes === 1 || (isRead && reads === 'any')) return atLeader;
   return [
-    demand.ignores('the size of forwarded requests, and the wait for a sync that is in progress'),
+    demand.ignores(
+      'the size of forwarded requests, that the first node of an ordered balance may be a follower, and the wait for a sync that is in progress',
+    ),
     // A follower forwards a write to the leader, or asks it for the index of a read.
     demand.wait((1 - load.primaryShare) * load.roundTrip()),
     isRead && reads === 'quorum'

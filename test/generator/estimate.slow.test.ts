@@ -18,7 +18,7 @@ function missOf(
     : [`${title}: ${found.capacity.toFixed(1)}/s by ${found.named}; planted: ${capacity}/s by ${planted}`];
 }
 
-test(`estimate names the bottleneck of ${SYSTEMS} systems, and is within 1 % of their capacity`, () => {
+test(`estimate names the bottleneck of ${SYSTEMS} systems, and is within 1 % of their capacity with or without batches`, () => {
   expect(Array.from({ length: SYSTEMS }, (_, number) => missOf(systemOf(number))).flat()).toEqual([]);
 });
 
