@@ -23,7 +23,7 @@ import { onFetch, onMetadata, resumeFetch } from './log/fetch.js';
 import { onDiverged, onRecords, onStore } from './log/follower.js';
 import { onFollow } from './log/leader.js';
 import { monitor } from './log/monitor.js';
-import { COMMANDS, checkParams, type Params, params, topicsOf } from './log/params.js';
+import { COMMANDS, checkParams, DEFAULT_TOPIC, type Params, params } from './log/params.js';
 import { closeBatch, onAppend, onPublish } from './log/produce.js';
 import { forgetPublishes, RETRY_WINDOW } from './log/retention.js';
 import { FENCED, learnRoles, onFlushed, onRebalance, onTick, start } from './log/roles.js';
@@ -35,10 +35,8 @@ import type { Log, State } from './log/types.js';
 
 const ignore = () => {};
 
-function topicOf(f: string, given: Params): string {
-  const topics = topicsOf(given);
-  return (topics.find(({ name }) => name === f) ?? topics[0]!).name;
-}
+const topicOf = (f: string, { topics }: Params): string =>
+  topics ? (topics.find(({ name }) => name === f) ?? topics[0]!).name : DEFAULT_TOPIC;
 
 /** The leader of the first partition of the first topic. */
 const firstLeader = (nodes: readonly NodeView<State>[]) =>

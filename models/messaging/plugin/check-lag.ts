@@ -50,33 +50,41 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
   const since = within === undefined ? 0 : calmSince(record) + within;
   if (within !== undefined && since > endedAt) return tooShort(within, 0);
   const metFault = ({ from, to }: Wait) => faults.some((each) => each.from <= to && overAt(each) >= from);
-  const waits = flows
-    .map((flow) => waitsIn(flow, endedAt))
-    .reduce((all, each) => all.concat(each))
-    .filter(
-      (wait) =>
-        wait.from <= endedAt &&
-        (wait.from >= warmUp || wait.to === Infinity) &&
-        !(outsideFaults && metFault(wait)),
-    );
+  // A run may have millions of messages, so each pass creates their waits anew.
+  function* waits(): Iterable<Wait> {
+    for (const flow of flows)
+      for (const wait of waitsIn(flow, endedAt))
+        if (
+          wait.from <= endedAt &&
+          (wait.from >= warmUp || wait.to === Infinity) &&
+          !(outsideFaults && metFault(wait))
+        )
+          yield wait;
+  }
   const lagOf = ({ from, to }: Wait) => (to < since ? 0 : Math.min(to, endedAt) - from);
-  const abandoned = waits.filter(
-    (wait) =>
-      !(wait instanceof PackedWait) && wait.to >= since && wait.to < Infinity && isGivenUp(wait.message),
-  );
+  const abandoned: Wait[] = [];
+  let count = 0;
+  let longest: Wait | undefined;
+  for (const wait of waits()) {
+    count++;
+    if (longest === undefined || lagOf(wait) > lagOf(longest)) longest = wait;
+    if (!(wait instanceof PackedWait) && wait.to >= since && wait.to < Infinity && isGivenUp(wait.message))
+      abandoned.push(wait);
+  }
   const unfinished = abandoned.filter(
     ({ message }) => !options.unlessDropped || fateOf(message) === 'missing',
   );
   if (unfinished.length > 0) {
-    const acknowledged = waits.filter(({ message, to }) => to >= since && fateOf(message) === 'acknowledged');
+    const acknowledged = [...waits()].filter(
+      ({ message, to }) => to >= since && fateOf(message) === 'acknowledged',
+    );
     return neverAcknowledged(
       unfinished,
       greatest(acknowledged.map(lagOf), (lag) => lag),
-      waits.length,
+      count,
       record,
     );
   }
-  const longest = greatest(waits, lagOf);
   if (longest === undefined)
     return nothingChecked('no confirmed message was in the queue during the checked period');
   const value = lagOf(longest);
@@ -91,10 +99,10 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
   const isMet = value < limit || (inclusive && value === limit);
   const isLowerBound = !isMet && longest.to === Infinity;
   const observed = `longest lag ${isLowerBound ? 'at least ' : ''}${formatBeside(value, limit, formatDuration)}${whose}${when}${excused}`;
-  if (isMet) return evaluateMet(evaluation('pass', observed, waits.length, { value }), waits, limit, record);
+  if (isMet) return evaluateMet(evaluation('pass', observed, count, { value }), waits(), limit, record);
   const reason = `${observed}: ${describeWait(longest)}`;
   const at = Math.max(since, longest.from + limit);
-  return evaluation('fail', observed, waits.length, {
+  return evaluation('fail', observed, count, {
     value,
     ...(isLowerBound && { isLowerBound }),
     reason,
@@ -111,22 +119,27 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
  */
 function evaluateMet(
   passed: Evaluation,
-  waits: readonly Wait[],
+  waits: Iterable<Wait>,
   limit: Duration,
   { faults, endedAt }: DeliveryRecord,
 ): Evaluation {
-  if (waits.every(({ to }) => to === Infinity))
-    return nothingChecked('every message was still in the queue at the end of the run');
   const since =
     greatest(
       faults.filter((each) => each.nodes.length > 0 && each.to >= endedAt),
       ({ from }) => from,
     )?.from ?? 0;
+  const open: Duration[] = [];
+  const closed: Duration[] = [];
+  let hasEnded = false;
+  for (const { from, to } of waits) {
+    hasEnded ||= to < Infinity;
+    if (to === Infinity) open.push(endedAt - from);
+    else if (to >= since) closed.push(to - from);
+  }
+  if (!hasEnded) return nothingChecked('every message was still in the queue at the end of the run');
   const descending = (times: readonly Duration[]) => new Float64Array(times).sort().reverse();
-  const ages = descending(waits.filter(({ to }) => to === Infinity).map(({ from }) => endedAt - from));
-  const lags = descending(
-    waits.filter(({ to }) => to >= since && to < Infinity).map(({ from, to }) => to - from),
-  );
+  const ages = descending(open);
+  const lags = descending(closed);
   const longest = lags[0] ?? 0;
   const isGrowing = (age: Duration) => age - longest > (limit - longest) / 4;
   const overdue =
@@ -155,23 +168,21 @@ class PackedWait implements Wait {
  * Returns the waits, and then the confirmed messages that have disappeared. Those count as lost at the end of the run, unless a
  * node that is down may hold them.
  */
-function waitsIn(flow: Flow, endedAt: Instant): readonly Wait[] {
-  const waits: Wait[] = [];
+function* waitsIn(flow: Flow, endedAt: Instant): Iterable<Wait> {
   const missing: Wait[] = [];
   for (let i = 0; i < countOf(flow); i++) {
     const plain = packedWaitAt(flow, i);
     if (plain !== undefined) {
-      waits.push(new PackedWait(flow, i, plain.from, plain.to > endedAt ? Infinity : plain.to));
+      yield new PackedWait(flow, i, plain.from, plain.to > endedAt ? Infinity : plain.to);
       continue;
     }
     const message = messageAt(flow, i);
-    for (const { from, to } of waitsOf([message]))
-      waits.push({ message, from, to: to > endedAt ? Infinity : to });
+    for (const { from, to } of waitsOf([message])) yield { message, from, to: to > endedAt ? Infinity : to };
     const from = firstOk(message.publishes)?.sent.at;
     if (from !== undefined && message.dead === undefined && fateOf(message) === 'missing')
       missing.push({ message, from, to: flow.down === undefined ? endedAt : Infinity });
   }
-  return waits.concat(missing);
+  yield* missing;
 }
 
 /**

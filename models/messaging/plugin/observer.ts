@@ -34,9 +34,10 @@ import {
   handled,
 } from '../contract.js';
 import type { Flow } from './history-types.js';
+import { Entries } from './observer/entries.js';
 import { flowsOf } from './observer/flows.js';
 import { Packer, unpacked } from './observer/packed.js';
-import type { Cause, Entries, Entry, Seen } from './observer/types.js';
+import type { Cause, Entry, Seen } from './observer/types.js';
 
 declare function structuredClone<T>(data: T): T;
 
@@ -54,6 +55,8 @@ class Deliveries implements Observation<readonly Flow[]> {
   /** The messages of each broker and the writes of each source, by id. */
   private readonly entries = new Map<ObservedGroup, Entries>();
   private readonly packer = new Packer();
+  /** The trait of each node that has been seen, or `null` if it is no broker. */
+  private readonly brokers: (ReturnType<typeof brokerTrait.of> | null)[] = [];
   /** Requests without a response, by id. */
   private readonly open = new Map<number, Seen>();
   /** The publishes and deliveries of each transaction that has not been committed. */
@@ -79,7 +82,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     this.followsCalls = run.needsAll || !run.expectations.every(isPlainLag);
     this.ignoredKeys = run.expectations.some(forbidsDuplicates) ? new Map() : undefined;
     for (const group of run.groups.values())
-      if (this.isFollowed(group) || this.sources.includes(group.name)) this.entries.set(group, new Map());
+      if (this.isFollowed(group) || this.sources.includes(group.name)) this.entries.set(group, new Entries());
   }
 
   /** A database is a broker, but its writes have no lag unless it has an outbox. */
@@ -133,13 +136,15 @@ class Deliveries implements Observation<readonly Flow[]> {
       .map(({ transfer, effect, isDelivery }) => ({ transfer, effect, isDelivery }));
     const own = {
       uncommitted,
-      entries: [...this.entries.values()],
+      entries: Array.from(this.entries.values(), ({ values }) => values),
       transfers: inProgress.map(({ transfer }) => transfer),
     };
     // The transactions may still commit if the run goes on, so only a copy is rolled back.
     const copy = uncommitted.length > 0 ? structuredClone(own) : own;
     copy.uncommitted.forEach(rollBack);
-    const entries = new Map(Array.from(this.entries.keys(), (group, i) => [group, copy.entries[i]!]));
+    const entries = new Map(
+      Array.from(this.entries, ([group, own], i) => [group, own.withValues(copy.entries[i]!)]),
+    );
     return flowsOf(this.run, entries, this.packer.data, this.sources, {
       inProgress: inProgress.map((each, i) => ({ ...each, transfer: copy.transfers[i]! })),
       relays: this.relays,
@@ -181,9 +186,8 @@ class Deliveries implements Observation<readonly Flow[]> {
     const parent =
       request.parent === undefined || !this.followsCalls ? undefined : this.open.get(request.parent);
     const isInternal = sender.group === receiver.group;
-    const isDelivery =
-      delivery !== undefined && !isInternal && brokerTrait.of(sender.group.model) !== undefined;
-    const isPublish = !isInternal && this.isPublish(receiver.group, request);
+    const isDelivery = delivery !== undefined && !isInternal && this.brokerAt(sender) !== undefined;
+    const isPublish = !isInternal && this.isPublish(receiver, request);
     // Other requests matter only for tracing a message back to the write that caused it.
     if (!isDelivery && !isPublish && parent?.cause === undefined && this.sources.length === 0) return;
     // Use the id of the producer's operation. Without idempotency keys, each attempt has a different operation seed,
@@ -223,9 +227,7 @@ class Deliveries implements Observation<readonly Flow[]> {
         : undefined,
     });
     if (delivered) delivered.deliveries = appended(delivered.deliveries, transfer);
-    const transaction = brokerTrait
-      .of((isDelivery ? sender : receiver).group.model)
-      ?.transactionOf?.(request);
+    const transaction = this.brokerAt(isDelivery ? sender : receiver)?.transactionOf?.(request);
     if (transaction !== undefined)
       (this.uncommitted.get(transaction) ?? put(this.uncommitted, transaction, [])).push(seen);
     const isShared = transaction !== undefined || (isDelivery && isPublish);
@@ -238,10 +240,10 @@ class Deliveries implements Observation<readonly Flow[]> {
     const entry = this.entry(receiver.group, request, messageId, seen.origin);
     if (isShared) entry.isShared = true;
     entry.publishes = appended(entry.publishes, seen.transfer);
-    if (seen.cause !== undefined && brokerTrait.of(receiver.group.model) !== undefined)
-      this.relays.add(seen.cause.delivery.to);
-    const topic = brokerTrait.of(receiver.group.model)?.topicOf?.(request.f, receiver.ctx.params as never);
-    if (topic !== undefined) entry.topics = [...(entry.topics ?? []), topic];
+    const broker = this.brokerAt(receiver);
+    if (seen.cause !== undefined && broker !== undefined) this.relays.add(seen.cause.delivery.to);
+    const topic = broker?.topicOf?.(request.f, receiver.ctx.params as never);
+    if (topic !== undefined) entry.topics = appended(entry.topics ?? [], topic);
   }
 
   private replied({ id, status, error, duplicated }: Omit<Reply, 'kind' | 'value'>): void {
@@ -291,10 +293,15 @@ class Deliveries implements Observation<readonly Flow[]> {
       ignoredKeys.set(name, (ignoredKeys.get(name) ?? 0) + 1);
   }
 
-  private isPublish(group: ObservedGroup, request: Request): boolean {
+  private brokerAt({ id, group }: Node) {
+    this.brokers[id] ??= brokerTrait.of(group.model) ?? null;
+    return this.brokers[id] ?? undefined;
+  }
+
+  private isPublish(receiver: Node, request: Request): boolean {
     const { f } = request;
-    if (!this.entries.has(group)) return false;
-    const broker = brokerTrait.of(group.model);
+    if (!this.entries.has(receiver.group)) return false;
+    const broker = this.brokerAt(receiver);
     if (broker === undefined) return !this.run.kinds.isRead(f);
     const { publishes, commands } = broker;
     if (typeof publishes === 'function') return publishes({ ...request, f: this.run.kinds.kindOf(f) });

@@ -67,6 +67,8 @@ export class Group {
   /** The member that may commit each partition. A partition in `moving` is not in any member's assignment. */
   private owners = new Map<PartitionName, string>();
   private readonly moving = new Set<PartitionName>();
+  /** Every member has been heard at or after this time. */
+  private heardSince = -Infinity;
   private rebalance: { readonly since: Instant; readonly isFirst: boolean } | undefined;
 
   constructor(private readonly settings: GroupSettings) {}
@@ -155,13 +157,21 @@ export class Group {
     for (const [name, owner] of this.owners) if (owner === id) this.owners.delete(name);
   }
 
+  private expire(now: Instant): void {
+    const { members, settings } = this;
+    this.heardSince = now;
+    for (const [id, { seenAt }] of members) {
+      if (now - seenAt <= settings.sessionTimeout) this.heardSince = Math.min(this.heardSince, seenAt);
+      else {
+        this.remove(id, now);
+        settings.expired?.('session');
+      }
+    }
+  }
+
   private advance(now: Instant): void {
     const { members, settings } = this;
-    for (const [id, { seenAt }] of members) {
-      if (now - seenAt <= settings.sessionTimeout) continue;
-      this.remove(id, now);
-      settings.expired?.('session');
-    }
+    if (now - this.heardSince > settings.sessionTimeout) this.expire(now);
     if (this.rebalance === undefined) return;
     const waited = now - this.rebalance.since;
     if (this.rebalance.isFirst && waited < INITIAL_DELAY_MAX && members.size < settings.running()) return;

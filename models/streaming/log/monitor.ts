@@ -4,37 +4,50 @@ import type { Partition } from './partition.js';
 import type { StoredLog } from './stored-log.js';
 import type { Log, Replica } from './types.js';
 
-/** Records that were acknowledged together. */
-interface Acknowledgement {
-  readonly at: Instant;
-  readonly offsets: readonly number[];
-  ids: readonly (number | undefined)[];
+/**
+ * The acknowledgements of a partition. There may be millions, so they are kept as numbers: for each, the time and the
+ * number of records, and then the offset and the id of each record. A record that is lost gets the offset -1.
+ */
+interface Promises {
+  epoch: number;
+  start: number;
+  readonly all: number[];
+}
+
+/** The index of the acknowledgement after the one at `index`. */
+const nextAfter = (all: readonly number[], index: number): number => index + 2 * (1 + all[index + 1]!);
+
+/** Forgets the acknowledgements before the first one with a record at or after `start`. */
+function forgetBelow({ all }: Promises, start: number): void {
+  for (let index = 0; index < all.length; index = nextAfter(all, index))
+    for (let i = index + 2; i < nextAfter(all, index); i += 2)
+      if (all[i]! >= start) return void all.splice(0, index);
+  all.length = 0;
 }
 
 export function monitor(group: MonitoredGroup<Log>): Monitor<Log> {
-  const promised = new Map<Partition, { epoch: number; start: number; readonly all: Acknowledgement[] }>();
+  const promised = new Map<Partition, Promises>();
   const agrees = createComparison(group);
   let version = 0;
   let lost = 0;
   let lossMax = 0;
 
-  /** Checks that the leader has each acknowledged record at the offset that was returned to its producer. */
-  function kept(partition: Partition, acknowledged: Acknowledgement, now: Instant) {
+  /** Checks that the leader has each record of an acknowledgement at the offset that was returned to its producer. */
+  function kept(partition: Partition, { all }: Promises, index: number, now: Instant) {
     const { log, name, lastLeader, epoch } = partition;
-    const { at, offsets, ids } = acknowledged;
-    const isMissing = (id: number | undefined, i: number) =>
-      id !== undefined && offsets[i]! >= log.start && log.recordAt(offsets[i]!)?.id !== id;
-    const first = ids.findIndex(isMissing);
-    if (first >= 0) {
-      acknowledged.ids = ids.map((id, i) => (isMissing(id, i) ? undefined : id));
-      lost += ids.filter(isMissing).length;
-      lossMax = Math.max(lossMax, now - at, 1);
+    let missing: number | undefined;
+    for (let i = index + 2; i < nextAfter(all, index); i += 2) {
+      if (all[i]! < log.start || log.recordAt(all[i]!)?.id === all[i + 1]) continue;
+      missing ??= all[i];
+      all[i] = -1;
+      lost++;
+      lossMax = Math.max(lossMax, now - all[index]!, 1);
     }
     return group.check(
       'acknowledged-records-kept',
-      first < 0,
+      missing === undefined,
       () =>
-        `${group.name(lastLeader)} leads ${name} in epoch ${epoch}, but lacks the acknowledged record at offset ${offsets[first]}`,
+        `${group.name(lastLeader)} leads ${name} in epoch ${epoch}, but lacks the acknowledged record at offset ${missing}`,
     );
   }
 
@@ -45,23 +58,21 @@ export function monitor(group: MonitoredGroup<Log>): Monitor<Log> {
         if (!promised.has(partition)) promised.set(partition, { epoch: partition.epoch, start: 0, all: [] });
         const promises = promised.get(partition)!;
         const { all } = promises;
-        if (promises.start !== partition.start) {
-          promises.start = partition.start;
-          const first = all.findIndex((old) => old.offsets.some((offset) => offset >= partition.start));
-          all.splice(0, first < 0 ? all.length : first);
-        }
-        const added = { at: now, offsets, ids: requests.map(({ operationSeed }) => operationSeed) };
-        all.push(added);
+        if (promises.start !== partition.start) forgetBelow(promises, partition.start);
+        promises.start = partition.start;
+        const index = all.length;
+        all.push(now, offsets.length);
+        for (let i = 0; i < offsets.length; i++) all.push(offsets[i]!, requests[i]!.operationSeed);
         // A deposed leader may acknowledge records that the current one lacks.
-        if (partition.leader !== null) violation = kept(partition, added, now) ?? violation;
+        if (partition.leader !== null) violation = kept(partition, promises, index, now) ?? violation;
       }
       if (cluster.version === version) return violation;
       version = cluster.version;
       for (const [partition, promises] of promised) {
         if (partition.leader === null || promises.epoch === partition.epoch) continue;
         promises.epoch = partition.epoch;
-        for (const each of promises.all) {
-          const found = kept(partition, each, now);
+        for (let index = 0; index < promises.all.length; index = nextAfter(promises.all, index)) {
+          const found = kept(partition, promises, index, now);
           violation ??= found;
         }
       }
@@ -80,12 +91,13 @@ export function monitor(group: MonitoredGroup<Log>): Monitor<Log> {
 /** Returns the check that a follower has the leader's records below its high watermark. */
 function createComparison(group: MonitoredGroup<Log>) {
   /** The offset up to which a follower's log has been compared with the leader's. */
-  const compared = new Map<StoredLog, { readonly epoch: number; readonly end: number }>();
+  const compared = new Map<StoredLog, { readonly epoch: number; end: number }>();
   return (node: NodeId, { partition, log, epoch }: Replica) => {
     if (epoch !== partition.epoch) return undefined;
-    const before = compared.get(log);
-    const start = Math.max(partition.start, log.start, before?.epoch === epoch ? before.end : 0);
-    compared.set(log, { epoch, end: log.highWatermark });
+    if (compared.get(log)?.epoch !== epoch) compared.set(log, { epoch, end: 0 });
+    const done = compared.get(log)!;
+    const start = Math.max(partition.start, log.start, done.end);
+    done.end = log.highWatermark;
     const batches = log.read(start, log.highWatermark, Infinity);
     if (batches.length === 0) return undefined;
     const other = batches.find(

@@ -2,11 +2,9 @@
 import type { NodeId } from '../../../src/model/index.js';
 import type { Isolation, LogRecord, PartitionView } from '../protocol.js';
 import type { Params } from './params.js';
+import { PublishIndex } from './publish-index.js';
 import { StoredLog } from './stored-log.js';
 import type { TransactionIndex } from './transaction-index.js';
-
-/** Identifies all attempts of one publish. */
-export type PublishId = number;
 
 export class Partition implements PartitionView {
   readonly logs: ReadonlyMap<NodeId, StoredLog>;
@@ -32,8 +30,8 @@ export class Partition implements PartitionView {
   readonly onCommit: ((record: LogRecord, offset: number) => void)[] = [];
   /** The lowest offset that each reader may still fetch. */
   readonly readers = new Map<string, number>();
-  /** The offsets of recently freed records, by publish id. The two maps cover the current and the previous period. */
-  freed = [new Map<PublishId, number>(), new Map<PublishId, number>()] as const;
+  /** The records that were freed in the current and in the previous period. */
+  freed = [new PublishIndex(), new PublishIndex()] as const;
 
   /** The first of `replicas` is the preferred leader. */
   constructor(

@@ -2,7 +2,8 @@
 import type { Request } from '../../../src/model/index.js';
 import { eventTime, type LogRecord, transactionOf } from '../protocol.js';
 import { acknowledge, advance, feed } from './leader.js';
-import type { Partition, PublishId } from './partition.js';
+import type { Partition } from './partition.js';
+import type { PublishId } from './publish-index.js';
 import { costOf, flush, storedEnd } from './storage.js';
 import { TransactionIndex } from './transaction-index.js';
 import type { Append, Ctx, Publish, Replica, State } from './types.js';
@@ -73,9 +74,10 @@ export function onAppend(state: State, { partition: name, epoch, publishes: all 
     const offset = log.end + records.length;
     if (deduplicates) {
       const id = publishOf(record);
-      const earlier = leading.appended.get(id) ?? partition.freed[0].get(id) ?? partition.freed[1].get(id);
+      const { freed } = partition;
+      const earlier = leading.appended.offsetOf(id) ?? freed[0].offsetOf(id) ?? freed[1].offsetOf(id);
       if (earlier !== undefined) return earlier;
-      leading.appended.set(id, offset);
+      leading.appended.add(id, offset);
     }
     records.push(record);
     return offset;

@@ -3,6 +3,7 @@ import { SECOND } from '../../../src/model/index.js';
 import { dropped } from '../../messaging/api.js';
 import type { Partition } from './partition.js';
 import { isIdempotent, publishOf } from './produce.js';
+import { PublishIndex } from './publish-index.js';
 import { endOf } from './stored-log.js';
 import type { Ctx, Replica, State } from './types.js';
 
@@ -22,16 +23,14 @@ export function trim({ partition, log, leading, epoch }: Replica, ctx: Ctx): voi
   const freed = log.discard(Math.min(partition.start, log.highWatermark));
   log.flushed = Math.max(log.flushed, log.start);
   if (!isIdempotent(ctx) || leading === undefined) return;
+  leading.appended.forgetBelow(log.start);
   for (const { offset, records } of freed)
-    records.forEach((record, i) => {
-      leading.appended.delete(publishOf(record));
-      partition.freed[0].set(publishOf(record), offset + i);
-    });
+    for (let i = 0; i < records.length; i++) partition.freed[0].add(publishOf(records[i]!), offset + i);
 }
 
 export function forgetPublishes({ replicas }: State): void {
   for (const { partition, leading } of replicas.values())
-    if (leading !== undefined) partition.freed = [new Map(), partition.freed[0]];
+    if (leading !== undefined) partition.freed = [new PublishIndex(), partition.freed[0]];
 }
 
 /** The first offset that retention keeps. Only committed records are deleted. */

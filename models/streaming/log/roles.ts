@@ -7,8 +7,8 @@ import { clusterOf } from './cluster.js';
 import { resumeFetch } from './fetch.js';
 import { follow } from './follower.js';
 import { advance, dropLagging } from './leader.js';
-import type { PublishId } from './partition.js';
 import { isIdempotent, publishOf, turnAway } from './produce.js';
+import { PublishIndex } from './publish-index.js';
 import { RETRY_WINDOW, trim } from './retention.js';
 import { flush, storedEnd } from './storage.js';
 import { expireTransactions, writeMarkers } from './transactions.js';
@@ -168,10 +168,10 @@ function lead({ partition, log }: Replica, ctx: Ctx): Leadership {
   for (const node of partition.replicas)
     if (node !== ctx.self)
       followers.set(node, { end: 0, caughtUpAt: at, offered: { end: log.end, at }, waiting: undefined });
-  const appended = new Map<PublishId, number>();
+  const appended = new PublishIndex();
   if (isIdempotent(ctx))
     for (const { offset, records } of log.batches)
-      for (const [i, record] of records.entries()) appended.set(publishOf(record), offset + i);
+      for (const [i, record] of records.entries()) appended.add(publishOf(record), offset + i);
   return {
     epochStart: log.end,
     followers,

@@ -3,7 +3,8 @@ import type { ConnectionEvent, Context, Duration, NodeId, Request } from '../../
 import type { Batch, Fetched, LogRecord, PartitionName } from '../protocol.js';
 import type { Cluster } from './cluster.js';
 import type { params } from './params.js';
-import type { Partition, PublishId } from './partition.js';
+import type { Partition } from './partition.js';
+import type { PublishIndex } from './publish-index.js';
 import type { StoredLog } from './stored-log.js';
 
 /** A publish that waits for its batch. */
@@ -47,7 +48,7 @@ export interface Leadership {
   closed: number;
   readonly unacknowledged: Unacknowledged[];
   /** The offset of each publish in the log, if publishes are idempotent. */
-  readonly appended: Map<PublishId, number>;
+  readonly appended: PublishIndex;
   /** The due markers that this leader has appended. */
   markers: ReadonlySet<LogRecord>;
   /** The ids of the waiting fetches. */

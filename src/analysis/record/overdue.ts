@@ -21,10 +21,11 @@ const magnitudeOf = (time: Duration): number => (time < 1 ? 0 : (highWord(time) 
  * @param since the start of the last fault that outlasts the run. Earlier work says nothing about the system after it.
  */
 export function overdueIn(grid: Grid, cells: Cells<MeasureCell>, since: Instant): readonly Duration[] {
-  const oldestFirst = cellsIn(grid, cells, measuredPeriod(grid))
-    .flatMap(({ ages }) => ages)
-    .sort((a, b) => b - a);
-  if (oldestFirst.length === 0) return [];
+  const ages = ([] as Duration[]).concat(
+    ...cellsIn(grid, cells, measuredPeriod(grid)).map((cell) => cell.ages),
+  );
+  if (ages.length === 0) return [];
+  const oldestFirst = new Float64Array(ages).sort().reverse();
   /** The number of finished values of at least each magnitude. */
   const atLeast = new Float64Array(64);
   for (let i = cellAt(grid, grid.warmUp); i < grid.borders.length - 1; i++) {
@@ -36,5 +37,5 @@ export function overdueIn(grid: Grid, cells: Cells<MeasureCell>, since: Instant)
   }
   for (let i = atLeast.length - 2; i >= 0; i--) atLeast[i]! += atLeast[i + 1]!;
   const last = oldestFirst.findLastIndex((age, older) => older >= atLeast[magnitudeOf(age / 2)]!);
-  return oldestFirst.slice(0, last + 1);
+  return [...oldestFirst.subarray(0, last + 1)];
 }

@@ -7,8 +7,9 @@ import { groupedBy, type ObservedGroup, type ObservedRun } from '../../../../src
 import { type Broker, brokerTrait, type Pulled, pullerTrait } from '../../contract.js';
 import type { Flow, Packed } from '../history-types.js';
 import { followDeadLetters } from './dead-letters.js';
+import type { Entries } from './entries.js';
 import { isDeliveredOnlyTo, NOT_PACKED, topicOf, unpacked } from './packed.js';
-import type { Entries, Entry, Seen } from './types.js';
+import type { Entry, Seen } from './types.js';
 
 interface Traced extends Flow {
   readonly messages: readonly (MessageHistory & Pick<Entry, 'origin'>)[];
@@ -39,9 +40,7 @@ export function flowsOf(
   const sourced = [...entries]
     .filter(([{ name }]) => sources.includes(name))
     .flatMap(([{ name }, writes]) =>
-      flows.map((flow) =>
-        fromSource(flow, name, new Set(writes.values() as Iterable<Entry>), flows, traffic),
-      ),
+      flows.map((flow) => fromSource(flow, name, new Set(writes.values as Entry[]), flows, traffic)),
     );
   return [...flows, ...sourced];
 }
@@ -110,7 +109,7 @@ function ofBroker(
       !dead.has(kept) && !skipped.has(kept) && isDeliveredOnlyTo(subscribers, packed, kept);
     const order: number[] = [];
     const subscribed = new Map<Entry | number, Entry>();
-    for (const kept of entries.values()) {
+    for (const kept of entries.values) {
       if (subscribed.has(kept) || !isSubscribed(kept)) continue;
       if (typeof kept === 'number' && isPlain(kept)) order.push(held.has(kept) ? ~kept : kept);
       else {

@@ -20,19 +20,20 @@ const NAMES_MAX = 2 ** 24;
 const isPlain = ({ status, receipts, redelivered, error }: Transfer): boolean =>
   status === 'ok' && receipts === 1 && !redelivered && error === undefined;
 
-/** It only appends, so a record stays valid when its run is continued. */
+/** A message has room for at least one delivery, so that most never move. */
 export class Packer {
   readonly data = { chunks: [] as Float64Array[], names: [] as string[] };
   private readonly numbers = new Map<string, number>();
   private end = 0;
 
   /** Returns `undefined` if the history is not plain. */
-  pack({ key, value, topics, publishes, deliveries, drops, isShared }: Entry): number | undefined {
+  pack({ key, value, topics, publishes, deliveries, drops, isShared, packedAt }: Entry): number | undefined {
     if (isShared || publishes.length !== 1 || deliveries.length > DELIVERIES_MAX || drops.length > 0)
       return undefined;
     if (typeof key !== 'number' || (typeof value !== 'number' && value !== null)) return undefined;
     if (!isPlain(publishes[0]!) || !deliveries.every(isPlain)) return undefined;
-    const index = this.extend(HEAD + TRANSFER * (1 + deliveries.length));
+    const room = Math.max(1, deliveries.length);
+    const index = room === 1 && packedAt !== undefined ? packedAt : this.extend(HEAD + TRANSFER * (1 + room));
     const chunk = chunkOf(this.data, index);
     let at = index % CHUNK;
     chunk[at++] = deliveries.length;
@@ -89,6 +90,7 @@ export function unpacked(packed: Packed, index: number): Entry {
     publishes,
     deliveries,
     drops: [],
+    packedAt: index,
   };
   if (topic !== undefined) entry.topics = [topic];
   return entry;

@@ -2,6 +2,7 @@
 
 import type { Drop, MessageHistory, Transfer } from '../../../../src/analysis/toolkit.js';
 import type { ObservedNode as Node } from '../../../../src/plugin.js';
+import type { Entries } from './entries.js';
 
 /** A message at one broker, or a write to a group that is named in a `from GROUP` clause. */
 export interface Entry extends Pick<MessageHistory, 'key' | 'value'> {
@@ -13,15 +14,14 @@ export interface Entry extends Pick<MessageHistory, 'key' | 'value'> {
   /** A subscription is given by its index, or by the name of the group that pulls it. */
   readonly drops: (Drop & { readonly subscription: number | string | undefined })[];
   /** If the broker has topics, the topic of each publish. */
-  topics?: readonly string[];
+  topics?: string[];
   /** The delivery in which each idempotency key first took effect, as the group and the key. */
   applied?: Map<string, Cause>;
   /** Set if it has two ids, or if something else refers to one of its transfers. It cannot be packed then. */
   isShared?: true;
+  /** Its index, if it has been packed before. */
+  readonly packedAt?: number;
 }
-
-/** The entries of a group by id. A number is the index of a packed one. */
-export type Entries = Map<number, Entry | number>;
 
 /** A request that is waiting for its response. */
 export interface Seen {
