@@ -9,7 +9,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { simulateAndFollow } from '../src/experiment/run/follow.js';
-import { gridOf } from '../src/experiment/run/grid.js';
+import { sampledPeriods } from '../src/experiment/run/grid.js';
 import { simulate } from '../src/experiment/run/simulate.js';
 import { loadScenario } from '../src/host/files/scenario-file.js';
 import { type Follow, Spans } from '../src/sim/spans/index.js';
@@ -44,7 +44,7 @@ for (const duration of ['30s', '300s']) {
   let spans: Spans | undefined;
   simulate(scenario, models, {
     seed: '1',
-    spans: (world) => (spans = new Spans(world, gridOf(scenario), 'system')),
+    spans: (world) => (spans = new Spans(world, sampledPeriods(scenario, '1'), 'system')),
   });
   collect();
   const heapMb = process.memoryUsage().heapUsed / 1e6;

@@ -5,6 +5,7 @@ import type { Duration, Instant } from '../kernel/time.js';
 import type { Daily } from '../language/arrivals/daily.js';
 import type { Plan } from '../model/extensions.js';
 import type { RecurringFault } from '../sim/faults/recurring.js';
+import type { SampledPeriod } from '../sim/world/observer.js';
 import type { ExpectationData } from './expectations/keyword.js';
 
 export interface Timing {
@@ -55,6 +56,8 @@ export interface EarlierRun {
   readonly isPast: boolean;
   /** The start of each cell that it has recorded. */
   readonly borders: readonly Instant[];
+  /** The periods that it has traced, if it has spans. */
+  readonly sampled: readonly SampledPeriod[];
   /** Its expectations, if they were others. They decide what the run records. */
   readonly checks?: Record<'expect' | 'observe', readonly ExpectationData[]>;
 }

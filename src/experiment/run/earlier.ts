@@ -12,7 +12,7 @@ import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { EarlierRun } from '../../scenario/stated-times.js';
 import { asSimulated, earlierRun, windowsOf, withTimes } from '../../scenario/timing.js';
-import { bordersOf, requiredCuts } from './grid.js';
+import { bordersOf, requiredCuts, sampledPeriods } from './grid.js';
 import { OPEN_SEEDS_MAX } from './open-runs.js';
 import { isSameData } from './same-data.js';
 import type { RunSummary } from './summary.js';
@@ -83,7 +83,16 @@ export const earlierOf = ({ scenario, evaluator: { runs } }: Ran, wanted = scena
       wanted.duration <= endedAt &&
       (wanted.duration !== duration || earlierRun(scenario, seed)?.isPast === true);
     const isSame = isSameData([expect, observe], [wanted.expect, wanted.observe]);
-    return { seed, endedAt, isPast, duration, borders, ...(!isSame && { checks: { expect, observe } }) };
+    const sampled = sampledPeriods(scenario, seed);
+    return {
+      seed,
+      endedAt,
+      isPast,
+      duration,
+      borders,
+      sampled,
+      ...(!isSame && { checks: { expect, observe } }),
+    };
   });
 
 export const withEarlier = (scenario: Scenario, earlier: readonly EarlierRun[] | undefined): Scenario =>

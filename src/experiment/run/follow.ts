@@ -5,8 +5,9 @@ import type { System } from '../../analysis/results/system.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { earlierRun } from '../../scenario/timing.js';
 import { type Follow, Spans, type Traced } from '../../sim/spans/index.js';
+import type { SampledPeriod } from '../../sim/world/observer.js';
 import { withEarlier } from './earlier.js';
-import { gridOf } from './grid.js';
+import { sampledPeriods } from './grid.js';
 import { isTraceable } from './is-system.js';
 import type { Nodes } from './node-names.js';
 import { isSameData } from './same-data.js';
@@ -20,7 +21,7 @@ export interface FollowedRun extends Simulated {
  * Like `simulate`, and returns the same record, but also traces spans. The mode `system` traces only scenarios in which
  * spans can follow the requests; the mode `spans` traces every scenario.
  *
- * @param execute may continue an open run. Spans cover only the period for which that was begun, so the result may then lack them.
+ * @param execute may continue an open run. Its spans then stay open too, until {@link withSpans} asks for them.
  */
 export function simulateAndFollow(
   scenario: Scenario,
@@ -29,33 +30,45 @@ export function simulateAndFollow(
   follow: Follow | undefined,
   execute = simulate,
 ): FollowedRun {
-  if (!needsSpans(scenario, models, follow) || earlierRun(scenario, options.seed)?.isPast)
-    return execute(scenario, models, options);
-  let spans: Spans | undefined;
-  const grid = gridOf(scenario);
+  const earlier = earlierRun(scenario, options.seed);
+  if (!needsSpans(scenario, models, follow) || earlier?.isPast) return execute(scenario, models, options);
+  const sampled = sampledPeriods(scenario, options.seed);
   // Repeating a short beginning costs less than replaying the whole run for its spans.
-  const isNew = 2 * (earlierRun(scenario, options.seed)?.endedAt ?? Infinity) < scenario.duration;
-  const run = execute(scenario, models, {
-    ...options,
-    ...(isNew && { isNew }),
-    spans: (world) => (spans = new Spans(world, grid, follow)),
-  });
-  if (spans) tracedOf.set(run.nodes, { inputs: [grid, follow], traced: spans.conclude() });
-  const known = tracedOf.get(run.nodes);
-  return isSameData(known?.inputs, [grid, follow]) ? { ...run, traced: known!.traced } : run;
+  const isNew = sampled.length === 1 && 2 * (earlier?.endedAt ?? Infinity) < scenario.duration;
+  const run = execute(scenario, models, { ...tracing(options, sampled, follow), ...(isNew && { isNew }) });
+  return execute === simulate ? withSpans(run, scenario, models, options, follow) : run;
 }
 
-/** Adds the spans to a run that lacks them, from a replay that ends with its period. */
-export const withSpans = (
+/** Adds the spans to a run. If it has not traced its period, they come from a replay that ends there. */
+export function withSpans(
   run: FollowedRun,
   ...[scenario, models, options, follow]: Parameters<typeof simulateAndFollow>
-): FollowedRun =>
-  run.traced || !needsSpans(scenario, models, follow)
-    ? run
-    : { ...run, traced: simulateAndFollow(withEarlier(scenario, undefined), models, options, follow).traced };
+): FollowedRun {
+  if (run.traced || !needsSpans(scenario, models, follow)) return run;
+  const sampled = sampledPeriods(scenario, options.seed);
+  const own = spansOf.get(run.nodes);
+  const { nodes } =
+    own?.follow === follow && isSameData(own.periods, sampled)
+      ? run
+      : simulate(withEarlier(scenario, undefined), models, tracing(options, sampled, follow));
+  return { ...run, traced: spansOf.get(nodes)!.conclude() };
+}
 
-/** The spans of the open runs. */
-const tracedOf = new WeakMap<Nodes, { readonly inputs: unknown; readonly traced: Traced }>();
+const tracing = (
+  options: SimulateOptions,
+  sampled: readonly SampledPeriod[],
+  follow: Follow,
+): SimulateOptions => ({
+  ...options,
+  sampled,
+  spans(world) {
+    const spans = new Spans(world, sampled, follow);
+    spansOf.set(world.nodes, spans);
+    return spans;
+  },
+});
+
+const spansOf = new WeakMap<Nodes, Spans>();
 
 const needsSpans = (scenario: Scenario, models: Models, follow: Follow | undefined): follow is Follow =>
   follow === 'spans' || (follow === 'system' && isTraceable(scenario, models));

@@ -7,14 +7,16 @@ import type { RecordedEvent } from '../../analysis/record/time-series.js';
 import { type FaultRecord, isIdle } from '../../analysis/run-record.js';
 import { pilotStep } from '../../analysis/stats/warm-up.js';
 import { cached } from '../../kernel/cached.js';
-import { numbersFrom } from '../../kernel/collect.js';
+import { numbersFrom, sumOf } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
 import { slidingWindows } from '../../scenario/expectations/series-value.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { EarlierRun } from '../../scenario/stated-times.js';
 import { DURATION_MAX, earlierRun, startsOf } from '../../scenario/timing.js';
+import type { SampledPeriod } from '../../sim/world/observer.js';
 import { disturbedFrom } from './course.js';
 import { burstsOf } from './disturbed-bounds.js';
+import { isLarge } from './load.js';
 import { meteredPeriod } from './simulate/costs.js';
 import { WAIT_MAX } from './simulate/run-to-end.js';
 
@@ -39,7 +41,7 @@ export function gridOf(
   seed?: string,
 ): Grid {
   const { warmUp, warmUpBy, duration } = scenario;
-  const earlier = earlierRun(scenario, seed);
+  const earlier = seed === undefined ? undefined : recordedBy(scenario, seed);
   const cuts = [
     ...scenario.faults.flatMap(({ at, duration = 0 }) => [at, at + duration]),
     ...risesOf(scenario).flatMap(({ from, to }) => [from, to]),
@@ -75,7 +77,12 @@ export function requiredCuts(scenario: Scenario): Instant[] {
 
 /** The cells that a run records. They also serve every longer run, and go on while the run waits for its last operations. */
 export const bordersOf = (scenario: Scenario, seed: string): readonly Instant[] =>
-  bordersAfter(scenario, earlierRun(scenario, seed));
+  bordersAfter(scenario, recordedBy(scenario, seed));
+
+/** The earlier run whose cells a seed keeps. The seeds that run beside a large pilot run have the same ones; see `ahead.ts`. */
+const recordedBy = (scenario: Scenario, seed: string): EarlierRun | undefined =>
+  earlierRun(scenario, seed) ??
+  (isLarge(scenario) && !scenario.timing?.isLater ? scenario.timing?.earlier?.[0] : undefined);
 
 const bordersAfter = cached((scenario: Scenario, earlier: EarlierRun | undefined): readonly Instant[] => {
   const borders = new Set([
@@ -87,6 +94,23 @@ const bordersAfter = cached((scenario: Scenario, earlier: EarlierRun | undefined
     at = nextWindowBorder(at, earlier?.duration ?? scenario.duration);
   return [...borders].sort((a, b) => a - b);
 });
+
+/** Spans may leave out this share of the measured period. */
+const UNSAMPLED_MAX = 0.01;
+
+/**
+ * The periods in which a run is traced. A continued run adds to those of the earlier one, and leaves out the time in which
+ * that waited for its last operations. If that is too much, or the warm-up has changed, the spans need a new run.
+ */
+export function sampledPeriods(scenario: Scenario, seed: string): readonly SampledPeriod[] {
+  const { warmUp, duration: to, borders } = gridOf(scenario);
+  const whole = [{ from: warmUp, to, borders }];
+  const earlier = earlierRun(scenario, seed);
+  if (earlier === undefined || earlier.isPast || earlier.sampled[0]!.from !== warmUp) return whole;
+  const from = earlier.endedAt + 1;
+  const joined = from < to ? [...earlier.sampled, { from, to, borders }] : earlier.sampled;
+  return sumOf(joined, (each) => each.to - each.from) >= (1 - UNSAMPLED_MAX) * (to - warmUp) ? joined : whole;
+}
 
 /** The time of a recovery is measured in steps of this share of the fault, up to three times its length. */
 const IMPACT_STEPS = 30;

@@ -6,6 +6,7 @@
  * clients.
  */
 
+import { sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import { dailyRate, withoutUsers } from '../../language/arrivals/daily.js';
 import { type Arrivals, printArrivals } from '../../language/arrivals/index.js';
@@ -105,3 +106,9 @@ function scaledBy({ name, count, arrivals }: ClientGroup, factor: number): Setti
   const value = kind === 'renewal' ? scaled(text, 'duration', 1 / factor) : scaled(text, 'rate', factor);
   return { path: `clients.${name}.arrivals`, value };
 }
+
+/** A run of this many operations takes several times as long as the start of a thread. */
+const LARGE_OPERATIONS = 250_000;
+
+export const isLarge = ({ clients, duration }: Scenario): boolean =>
+  sumOf(clients, ({ arrivals }) => rateOf(arrivals, 0) ?? 0) * duration >= LARGE_OPERATIONS * SECOND;

@@ -60,7 +60,10 @@ export interface Runner {
    * @param isPart whether the runs are one step of a longer experiment
    */
   executor(runs: number | undefined, isPart?: boolean): Promise<Executor>;
-  /** Executes a run on a core that would otherwise be idle. Absent if there is none. */
+  /**
+   * Executes a run on a core that would otherwise be idle. Absent if there is none. The runs of a seed follow each other in one
+   * thread, and one that has not begun is dropped for the next.
+   */
   readonly spare?: Executor['run'] | undefined;
   /** Shows progress until `end` is called. */
   progress(work: Pick<Work, 'label' | 'runs' | 'atMost' | 'limitMs' | 'announcesTime'>): Progress;

@@ -39,7 +39,7 @@ import { ScriptedClients } from '../../sim/workload/script.js';
 import { keyspacesOf } from '../../sim/workload/transactions.js';
 import type { WorldCore } from '../../sim/world/core.js';
 import { FamilyObservers, type Wanted } from '../../sim/world/family-observers.js';
-import type { Observer } from '../../sim/world/observer.js';
+import type { Observer, SampledPeriod } from '../../sim/world/observer.js';
 import type { WorldView } from '../../sim/world/options.js';
 import { StoredValues } from '../../sim/world/stored-values.js';
 import { createTrace, type Trace } from '../../sim/world/trace.js';
@@ -107,6 +107,8 @@ export interface SimulateOptions {
   readonly onSend?: OnSend;
   /** Creates the observer of calls, requests and jobs; see `follow.ts`. */
   readonly spans?: (world: WorldView) => Observer;
+  /** What the observer of a continued run traces. */
+  readonly sampled?: readonly SampledPeriod[];
   /** Called before the run starts. Shrinking uses it to decide the fate of each message. */
   readonly steer?: (world: World) => void;
   /** Replaces the initial state that the families would prepare. Their pilot runs use it. */
@@ -232,6 +234,7 @@ export class Run {
     const shared = shown && { observed: shown.observed, contents: shown.contents, orders: shown.orders };
     if (shown) Object.assign(shown, structuredClone(shared));
     if (hasBegun) {
+      world.spans?.resume(options.sampled);
       world.recorder.replan(this.bordersOf(stated));
       parts.subjects.plan(windowedIn(stated, options), stated);
       parts.faults.extend(scenario.faults);

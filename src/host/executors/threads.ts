@@ -2,9 +2,11 @@
 
 import { availableParallelism } from 'node:os';
 import type { RunOptions } from '../../experiment/run/job.js';
-import type { Executor, Runner } from '../../experiment/run/runs.js';
+import { dropped, type Executor, type Runner } from '../../experiment/run/runs.js';
+import { put } from '../../kernel/collect.js';
 import { createAssisted } from './assisted.js';
 import type { InProcess } from './in-process.js';
+import { claim, createTicket, type Ticket } from './ticket.js';
 import type { WorkerPool } from './worker-pool.js';
 import { createWorkerPool } from './worker-pool.js';
 
@@ -29,11 +31,15 @@ export function createThreads(
   let areWorkersAlone = jobs !== undefined;
   let hasEnded = false;
   const ahead: Promise<unknown>[] = [];
-  const spare: Executor['run'] = (job, isOver) => {
+  const tickets = new Map<string, Ticket>();
+  const spare: Executor['run'] = async (job, isOver) => {
+    const { seed } = job;
     workers ??= createWorkerPool(options, cores);
-    const outcome = workers.run(job, () => hasEnded || isOver?.() === true);
+    if (tickets.has(seed)) claim(tickets.get(seed)!);
+    const ticket = put(tickets, seed, createTicket());
+    const outcome = workers.offer(job, ticket, () => hasEnded || isOver?.() === true, undefined, seed);
     ahead.push(outcome);
-    return outcome;
+    return (await outcome) ?? dropped(job);
   };
   return {
     ...(jobs === undefined && cores > 1 && { spare }),

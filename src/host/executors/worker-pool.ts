@@ -12,6 +12,7 @@ import type { LostRun, Point, RunOptions } from '../../experiment/run/job.js';
 import type { Outcome } from '../../experiment/run/runs.js';
 import { dropped, type Executor, type Job } from '../../experiment/run/runs.js';
 import type { ClockListener, RunClock } from '../../experiment/run/simulate/clock-listener.js';
+import { put } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import { UsageError } from '../../kernel/thrown.js';
 import { withoutKeywords } from '../../language/outside.js';
@@ -31,12 +32,17 @@ export interface WorkerDeath {
 }
 
 export interface WorkerPool extends Executor {
-  /** Queues a job in one thread, which runs it unless its ticket has been claimed by then. The outcome is then `undefined`. */
+  /**
+   * Queues a job in one thread, which runs it unless its ticket has been claimed by then. The outcome is then `undefined`.
+   *
+   * @param lane names the queue. Each has a thread of its own, and keeps it if possible.
+   */
   offer(
     job: Job,
     ticket: Ticket,
     isOver?: () => boolean,
     advanced?: ClockListener,
+    lane?: string,
   ): Promise<Outcome | undefined>;
 }
 
@@ -60,8 +66,15 @@ export function createWorkerPool(options: RunOptions, concurrency: number): Work
 export function createPool(start: () => Promise<Thread>, concurrency: number): WorkerPool {
   const idle: Thread[] = [];
   const turns = createTurns(concurrency);
-  /** The thread that has the offered jobs, while there are any. */
-  let shared: { readonly thread: Promise<Thread>; jobs: number } | undefined;
+  /** The thread of each lane, while it has offered jobs. */
+  const lanes = new Map<string, { readonly thread: Promise<Thread>; jobs: number }>();
+  const lastLanes = new WeakMap<Thread, string>();
+  /** If the lane's thread is not idle, the index is -1, which takes the last one. */
+  const idleFor = (lane: string) =>
+    idle.splice(
+      idle.findIndex((each) => lastLanes.get(each) === lane),
+      1,
+    )[0];
   const unfinished = new Set<Promise<unknown>>();
   const tracked = <T>(work: Promise<T>): Promise<T> => {
     const own = work.finally(() => unfinished.delete(own));
@@ -90,15 +103,17 @@ export function createPool(start: () => Promise<Thread>, concurrency: number): W
       turns.release();
     }
   };
-  const offer: WorkerPool['offer'] = async (job, ticket, isOver, advanced) => {
-    shared ??= { thread: turns.take().then(() => idle.pop() ?? start()), jobs: 0 };
-    const own = shared;
+  const offer: WorkerPool['offer'] = async (job, ticket, isOver, advanced, lane = '') => {
+    const own =
+      lanes.get(lane) ??
+      put(lanes, lane, { thread: turns.take().then(() => idleFor(lane) ?? start()), jobs: 0 });
     own.jobs += 1;
     const thread = await own.thread;
+    lastLanes.set(thread, lane);
     const reply = await replyOf(thread, job, isOver, advanced, ticket);
     const isGone = reply.kind === 'died' || reply.kind === 'lost';
-    if (shared === own && (--own.jobs === 0 || isGone)) {
-      shared = undefined;
+    if (lanes.get(lane) === own && (--own.jobs === 0 || isGone)) {
+      lanes.delete(lane);
       if (!isGone) idle.push(thread);
       turns.release();
     }

@@ -6,11 +6,10 @@
  * except for a bounded number of examples.
  */
 
-import type { Grid } from '../../analysis/record/grid.js';
 import type { NodeTimes, OperationTrace, System } from '../../analysis/results/system.js';
 import { CORES } from '../pods/resources.js';
 import type { Node } from '../world/node.js';
-import type { JobObserver, Observer } from '../world/observer.js';
+import type { JobObserver, Observer, SampledPeriod } from '../world/observer.js';
 import type { WorldView } from '../world/options.js';
 import { Batches } from './batches.js';
 import { CallSpans } from './calls.js';
@@ -43,14 +42,15 @@ export class Spans implements Observer {
   private readonly hops = new Hops();
   private readonly roots: Roots;
   private readonly operations: Operations;
+  private concluded: Traced | undefined = undefined;
 
   constructor(
     private readonly world: WorldView,
-    grid: Grid,
-    follow: Follow,
+    periods: readonly SampledPeriod[],
+    readonly follow: Follow,
   ) {
     const sample = follow === 'spans' ? new Sample() : undefined;
-    this.roots = new Roots(world, grid, sample);
+    this.roots = new Roots(world, periods, sample);
     this.operations = new Operations(sample);
     this.requests = new Visits(world, this.hops, this.roots);
     this.journeys = new Journeys(world, this.requests, new Operations(sample));
@@ -71,8 +71,23 @@ export class Spans implements Observer {
     this.requests.crashed(node);
   }
 
-  /** Called once, after the run. */
+  get periods(): readonly SampledPeriod[] {
+    return this.roots.periods;
+  }
+
+  resume(periods: readonly SampledPeriod[] = []): void {
+    const goesOn = JSON.stringify(periods.slice(0, this.periods.length)) === JSON.stringify(this.periods);
+    if (goesOn && this.concluded === undefined) this.roots.periods = periods;
+    else this.conclude();
+  }
+
+  /** Ends the tracing at the first call. */
   conclude(): Traced {
+    this.concluded ??= this.summary();
+    return this.concluded;
+  }
+
+  private summary(): Traced {
     const { kernel, groups } = this.world;
     const { exported: sample, isComplete } = this.roots;
     this.calls.close();

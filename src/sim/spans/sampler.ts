@@ -6,9 +6,10 @@
  * inverse of its probability, which makes weighted sums unbiased: D. Horvitz and D. Thompson, "A Generalization of
  * Sampling Without Replacement From a Finite Universe", JASA 47, 1952.
  */
-import { cellAt, type Grid } from '../../analysis/record/grid.js';
+import { cellAt } from '../../analysis/record/grid.js';
 import { put } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
+import type { SampledPeriod } from '../world/observer.js';
 
 /** A sampler chooses all operations until it has seen this many. */
 export const COMPLETE_UNTIL = 2000;
@@ -44,11 +45,9 @@ export class Sampler {
   private from: Instant = 0;
   private to: Instant = 0;
 
-  constructor(private readonly grid: Grid) {}
-
-  /** Returns the number of operations that this one represents, or 0 if it is left out. `now` is in the measured period. */
-  weigh(group: string, operation: string, now: Instant): number {
-    if (now >= this.to) this.beginCell(now);
+  /** Returns the number of operations that this one represents, or 0 if it is left out. `now` is in the period. */
+  weigh(group: string, operation: string, now: Instant, period: SampledPeriod): number {
+    if (now >= this.to) this.beginCell(now, period);
     const kinds = this.kinds.get(group) ?? put(this.kinds, group, new Map<string, Stratum>());
     const own = kinds.get(operation) ?? put(kinds, operation, new Stratum());
     const weight = Math.min(this.all.add() / PER_CELL, own.add() / PER_KIND);
@@ -59,10 +58,10 @@ export class Sampler {
     return 0;
   }
 
-  private beginCell(now: Instant): void {
-    const cell = cellAt(this.grid, now);
-    const from = this.grid.borders[cell]!;
-    const to = this.grid.borders[cell + 1]!;
+  private beginCell(now: Instant, period: SampledPeriod): void {
+    const cell = cellAt(period, now);
+    const from = Math.max(this.to, period.borders[cell]!);
+    const to = period.borders[cell + 1]!;
     // A burst in a short cell says little about a longer one.
     const scale = Math.min(1, (to - from) / (from - this.from));
     for (const each of [this.all, ...[...this.kinds.values()].flatMap((kinds) => [...kinds.values()])]) {

@@ -8,6 +8,13 @@ import type { CallObserver } from '../calls/observer.js';
 import type { Node } from './node.js';
 import type { Job } from './resource/job.js';
 
+/** A time in which the work that begins may be traced. Each cell between two `borders` has a sample of its own. */
+export interface SampledPeriod {
+  readonly from: Instant;
+  readonly to: Instant;
+  readonly borders: readonly Instant[];
+}
+
 export interface Observer {
   readonly calls: CallObserver & {
     /** A client dropped an operation, because too many were in progress. */
@@ -19,6 +26,8 @@ export interface Observer {
   /** Returns the observer of a node's resource. `servers` is 0 for a queue that the model manages itself. */
   station(node: Node, resource: string, servers: number): JobObserver;
   crashed(node: Node): void;
+  /** Called before a run that has been read goes on. Tracing ends, unless `periods` begin with those so far. */
+  resume(periods: readonly SampledPeriod[] | undefined): void;
 }
 
 export interface RequestObserver {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { hasResponse } from '../../../src/analysis/history/history.js';
 import { system as definition } from '../../../src/analysis/results/system.js';
 import { simulateAndFollow, systemOf } from '../../../src/experiment/run/follow.js';
-import { gridOf } from '../../../src/experiment/run/grid.js';
+import { sampledPeriods } from '../../../src/experiment/run/grid.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import { sumOf } from '../../../src/kernel/collect.js';
 import { Spans } from '../../../src/sim/spans/index.js';
@@ -109,7 +109,7 @@ test('lost requests and requests without a response are freed, and the export is
   let spans!: Spans;
   simulate(scenario, models, {
     seed: '1',
-    spans: (world) => (spans = new Spans(world, gridOf(scenario), 'spans')),
+    spans: (world) => (spans = new Spans(world, sampledPeriods(scenario, '1'), 'spans')),
   });
   expect(spans.requests.pending.size).toBeLessThanOrEqual(10_000);
   const { paths, exported: traces } = spans.conclude();

@@ -64,12 +64,13 @@ test('a short run is not sampled', () => {
 });
 
 test('every cell has a small sample without a period, and a rare operation is always chosen', () => {
-  const sampler = new Sampler(createGrid({ warmUp: 0, duration: 60 * SECOND }));
+  const sampler = new Sampler();
+  const period = { ...createGrid({ warmUp: 0, duration: 60 * SECOND }), from: 0, to: 60 * SECOND };
   for (let second = 0; second < 60; second++) {
     const weights = Array.from({ length: COMPLETE_UNTIL }, (_, i) =>
-      sampler.weigh('a', 'read', second * SECOND + i),
+      sampler.weigh('a', 'read', second * SECOND + i, period),
     );
-    expect(sampler.weigh('a', 'rare', (second + 0.5) * SECOND)).toBe(1);
+    expect(sampler.weigh('a', 'rare', (second + 0.5) * SECOND, period)).toBe(1);
     if (second === 0) continue;
     expect(weights.filter((weight) => weight > 0).length).toBeLessThan(55);
     // About 25 of the even operations are chosen. Independent draws would have a standard error of 20 %.

@@ -33,6 +33,7 @@ const OPTIONS: Accepted = {
     'watchesDisturbances',
     'trace',
     'spans',
+    'sampled',
     'preparation',
   ],
   only: { engine: 'auto', queue: 'fast', shuffleTies: false, freeze: false },
