@@ -16,8 +16,11 @@ export const SEEDS = { min: 3, max: 200 } as const;
 
 export const CEILING = { general: 40_000_000, compiled: 100_000_000 } as const;
 
-/** A sample may use this share of the work that is left, and a check without any sign of trouble this share of the ceiling. */
-export const ALLOWANCE = { sample: 0.5, precaution: 0.1 } as const;
+/**
+ * A sample may use a share of the work that is left. A check without any sign of trouble gets a share of the ceiling, and so
+ * does a value of a search that is close to its bound.
+ */
+export const ALLOWANCE = { sample: 0.5, precaution: 0.1, close: 1 / 16 } as const;
 
 /** An event of a program costs about this many events of a model. */
 export const PROGRAM_WEIGHT = 100;

@@ -11,7 +11,7 @@ import { type Expectation, isMetric } from '../../../scenario/expectations/index
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
-import { ALLOWANCE, CEILING, effortOf } from '../../evaluate/budget.js';
+import { ALLOWANCE, CEILING, ceilingOf, effortOf, RUN_OVERHEAD, SEEDS } from '../../evaluate/budget.js';
 import type { Evaluator } from '../../evaluate/evaluator.js';
 import { isSystem } from '../../run/is-system.js';
 import type { Runner } from '../../run/runs.js';
@@ -46,7 +46,7 @@ interface SafetyChecks {
 const SEARCH_RUNS = { runsMin: 28, runsMax: 120 };
 /** The most seeds on which variants are compared. More than one is used only if one does not show the failure. */
 const SCREEN_SEEDS_MAX = 8;
-/** The runs of a confirmation. Only a bound that needs a large sample, or a rare failure, gets more than `close`. */
+/** The runs of a large confirmation. Only a bound that needs a large sample, or a rare failure, gets more than `close`. */
 const CONFIRMATION_RUNS = { min: 3, usual: 6, close: 12, max: 24 };
 
 /** Whether the design failed. A fault without effect, an exception or an empty check is a mistake in the scenario instead. */
@@ -281,8 +281,16 @@ function rarityOf({ reasons, seeds }: Result): number {
 
 const isClose = ({ reason }: ExpectationResult): boolean => reason?.kind === 'close';
 
+/** A size that is close to its bound gets as much work as a close value of a search. Small runs thus prevent a needlessly large remedy. */
+const affordableRuns = ({ clues, screen }: Setup): number =>
+  Math.min(
+    SEEDS.max,
+    Math.floor((ALLOWANCE.close * ceilingOf(clues.scenario)) / (screen.base.observation.events + RUN_OVERHEAD)),
+  );
+
 /** The stopping rule of `foretell run`, with fewer runs at most, but enough that the failure would have recurred several times. */
-function runsWanted(evaluator: Evaluator, hasLarger: boolean, { clues, result }: Setup): number {
+function runsWanted(evaluator: Evaluator, hasLarger: boolean, setup: Setup): number {
+  const { clues, result } = setup;
   const { min, usual, close, max } = CONFIRMATION_RUNS;
   const { length } = evaluator.runs;
   if (length < min) return min;
@@ -291,8 +299,8 @@ function runsWanted(evaluator: Evaluator, hasLarger: boolean, { clues, result }:
   const isOpen = results.some((each) => isClose(each) || each.reason?.kind === 'too short');
   const isTooSmall = hasLarger && results.some((each) => isClose(each) && !wasOpen(each, result));
   const most = Math.min(
-    isTooSmall ? usual : isOpen ? close : max,
-    Math.max(usual, clues.scenario.runs ?? max),
+    Math.max(isTooSmall ? usual : isOpen ? close : max, affordableRuns(setup)),
+    Math.max(usual, clues.scenario.runs ?? Infinity),
   );
   return Math.max(Math.ceil(min * rarityOf(result)), Math.min(evaluator.wanted, most));
 }
@@ -312,7 +320,7 @@ async function testFresh(
   setup: Setup,
 ): Promise<(Objection & Pick<Effect, 'verdict'> & Record<'before' | 'after', Observation>) | undefined> {
   const { bench, clues, screen, result } = setup;
-  const seeds = freshSeeds(CONFIRMATION_RUNS.max);
+  const seeds = freshSeeds(Math.max(CONFIRMATION_RUNS.max, affordableRuns(setup)));
   const wanted = (evaluator: Evaluator) => runsWanted(evaluator, hasLarger, setup);
   const [after] = await bench.observe([changes], seeds, wanted);
   // The new seeds may be easier or harder, so they are also run without the change.

@@ -34,8 +34,8 @@ interface SearchState {
   readonly isCostly: boolean;
 }
 
-/** The share of a verdict's ceiling that a value close to the crossing may use, and the most by which its worth raises that. */
-const CLOSE_VALUE = { share: 1 / 16, worthMax: 8 };
+/** The most by which the worth of a close value raises its budget. */
+const WORTH_MAX = 8;
 
 /** A run of this much work takes a noticeable part of a second. Smaller ones are made three at a time. */
 const COSTLY_WORK = 80_000;
@@ -61,7 +61,7 @@ export async function* evidenceFor(
   const { number } = position;
   const stated = options.scenarioAt(number);
   const { isMisled } = state;
-  const work = CLOSE_VALUE.share * Math.min(worth, CLOSE_VALUE.worthMax) * ceilingOf(stated);
+  const work = ALLOWANCE.close * Math.min(worth, WORTH_MAX) * ceilingOf(stated);
   const earlier = new Map<number, number>();
   const testedOf = (
     evaluation: SizeEvaluation,
