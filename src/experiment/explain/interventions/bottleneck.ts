@@ -87,7 +87,7 @@ async function gainScreenOf(
   return {
     base: rescored(screen.base),
     accepts: screen.accepts,
-    score: async (variants) => (await screen.score(variants)).map((each) => each && rescored(each)),
+    score: async (...race) => (await screen.score(...race)).map((each) => each && rescored(each)),
   };
 }
 
@@ -109,13 +109,14 @@ async function bestAttempt(
   const [first] = (await search.advance({ priorityMin: 0, size: 1 })) ?? [];
   if (first && most() >= 1 - GAIN.alike && sumOf(first.moves, ({ candidate }) => rankOf(candidate)) === 1)
     return first;
-  await search.advance({ priorityMin: 0, size: BATCH_SIZE - 1 });
+  // Once a change counts, a rival that misses the bound by far need not finish.
+  await search.advance({ priorityMin: 0, size: BATCH_SIZE - 1, isRace: most() > 0 });
   while (search.attempts.length < ATTEMPTS_MAX && most() < GAIN.decisive)
-    if (!(await search.advance({ priorityMin: most() > 0 ? RIVAL_PRIORITY : 0 }))?.length) break;
+    if (!(await search.advance(most() > 0 ? { priorityMin: RIVAL_PRIORITY, isRace: true } : { priorityMin: 0 }))?.length) break;
   // Threads that wait for busy hardware fill first, but more of them would hardly move the limit.
   const isBusyHardware = (each: Candidate) => rankOf(each) === 1 && relieves(each, screen.base);
   if (most() > 0 && !passed().some(({ moves }) => moves.every(({ candidate }) => isBusyHardware(candidate))))
-    await search.advance({ priorityMin: 0, size: BATCH_SIZE / 2, isWanted: isBusyHardware });
+    await search.advance({ priorityMin: 0, size: BATCH_SIZE / 2, isWanted: isBusyHardware, isRace: true });
   const alike = passed().filter((each) => gain(each) >= most() - GAIN.alike);
   const best = greatest(
     alike,
