@@ -34,10 +34,10 @@ import {
   handled,
 } from '../contract.js';
 import type { Flow } from './history-types.js';
-import { Entries } from './observer/entries.js';
 import { flowsOf } from './observer/flows.js';
+import { IdTable } from './observer/id-table.js';
 import { Packer, unpacked } from './observer/packed.js';
-import type { Cause, Entry, Seen } from './observer/types.js';
+import type { Cause, Entries, Entry, Seen } from './observer/types.js';
 
 declare function structuredClone<T>(data: T): T;
 
@@ -82,7 +82,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     this.followsCalls = run.needsAll || !run.expectations.every(isPlainLag);
     this.ignoredKeys = run.expectations.some(forbidsDuplicates) ? new Map() : undefined;
     for (const group of run.groups.values())
-      if (this.isFollowed(group) || this.sources.includes(group.name)) this.entries.set(group, new Entries());
+      if (this.isFollowed(group) || this.sources.includes(group.name)) this.entries.set(group, new IdTable());
   }
 
   /** A database is a broker, but its writes have no lag unless it has an outbox. */

@@ -69,3 +69,11 @@ describe('assign', () => {
     expect(assign(kind, [], { t: 2 }, NONE).size).toBe(0);
   });
 });
+
+test('a number has the partition of its text', () => {
+  const keys = [0, -0, 9, 10, 99, 100, 123_456, 999_999_999, 2 ** 32 - 1, 2 ** 32, -5, 1.5];
+  for (const kind of ['murmur2', 'crc32'] as const)
+    expect(keys.map((key) => partitionOf(key, 1009, kind))).toEqual(
+      keys.map((key) => partitionOf(`${key}`, 1009, kind)),
+    );
+});

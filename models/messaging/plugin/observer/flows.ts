@@ -7,9 +7,8 @@ import { groupedBy, type ObservedGroup, type ObservedRun } from '../../../../src
 import { type Broker, brokerTrait, type Pulled, pullerTrait } from '../../contract.js';
 import type { Flow, Packed } from '../history-types.js';
 import { followDeadLetters } from './dead-letters.js';
-import type { Entries } from './entries.js';
 import { isDeliveredOnlyTo, NOT_PACKED, topicOf, unpacked } from './packed.js';
-import type { Entry, Seen } from './types.js';
+import type { Entries, Entry, Seen } from './types.js';
 
 interface Traced extends Flow {
   readonly messages: readonly (MessageHistory & Pick<Entry, 'origin'>)[];

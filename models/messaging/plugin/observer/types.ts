@@ -2,7 +2,7 @@
 
 import type { Drop, MessageHistory, Transfer } from '../../../../src/analysis/toolkit.js';
 import type { ObservedNode as Node } from '../../../../src/plugin.js';
-import type { Entries } from './entries.js';
+import type { IdTable } from './id-table.js';
 
 /** A message at one broker, or a write to a group that is named in a `from GROUP` clause. */
 export interface Entry extends Pick<MessageHistory, 'key' | 'value'> {
@@ -22,6 +22,9 @@ export interface Entry extends Pick<MessageHistory, 'key' | 'value'> {
   /** Its index, if it has been packed before. */
   readonly packedAt?: number;
 }
+
+/** The entries of a group by id. A number is the index of a packed one. */
+export type Entries = IdTable<Entry | number>;
 
 /** A request that is waiting for its response. */
 export interface Seen {

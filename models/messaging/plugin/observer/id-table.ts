@@ -1,38 +1,32 @@
-/** The messages of a group by id, in the order in which they appeared. It takes half the memory of a `Map`. */
-
-import type { Entry } from './types.js';
-
-/** A number is the index of a packed entry. */
-export type Kept = Entry | number;
-
-export class Entries {
+/** Values by a whole number below 2^53, in the order in which they were added. It takes half the memory of a `Map`. */
+export class IdTable<Value> {
   /**
    * @param slots a hash table with linear probing, which is at most half full. It holds positions in the lists, plus 1.
    */
   constructor(
-    readonly values: Kept[] = [],
+    readonly values: Value[] = [],
     private readonly ids: number[] = [],
     private slots = new Int32Array(16),
   ) {}
 
-  get(id: number): Kept | undefined {
+  get(id: number): Value | undefined {
     const position = this.slots[this.slotOf(id)]!;
     return position === 0 ? undefined : this.values[position - 1];
   }
 
-  set(id: number, kept: Kept): void {
+  set(id: number, value: Value): void {
     const { ids } = this;
     const slot = this.slotOf(id);
     if (this.slots[slot] === 0) this.slots[slot] = ids.push(id);
-    this.values[this.slots[slot]! - 1] = kept;
+    this.values[this.slots[slot]! - 1] = value;
     if (2 * ids.length <= this.slots.length) return;
     this.slots = new Int32Array(2 * this.slots.length);
     for (let i = 0; i < ids.length; i++) this.slots[this.slotOf(ids[i]!)] = i + 1;
   }
 
-  /** The same ids with other entries, for reading only. */
-  withValues(values: Kept[]): Entries {
-    return new Entries(values, this.ids, this.slots);
+  /** The same ids with other values, for reading only. */
+  withValues(values: Value[]): IdTable<Value> {
+    return new IdTable(values, this.ids, this.slots);
   }
 
   private slotOf(id: number): number {

@@ -1,0 +1,25 @@
+/** The index of publishes against a plain map. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { PublishIndex } from '../../../models/streaming/log/publish-index.js';
+
+test('it finds each publish in any order of ids, until its offset is forgotten', () => {
+  const steps = fc.array(fc.record({ id: fc.nat(40), forgets: fc.boolean(), kept: fc.nat(12) }), {
+    minLength: 30,
+  });
+  fc.assert(
+    fc.property(steps, (all) => {
+      const index = new PublishIndex();
+      const known = new Map<number, number>();
+      for (const [offset, { id, forgets, kept }] of all.entries()) {
+        expect(index.offsetOf(id)).toBe(known.get(id));
+        if (!known.has(id)) index.add(id, offset);
+        known.set(id, known.get(id) ?? offset);
+        if (!forgets) continue;
+        index.forgetBelow(offset - kept);
+        for (const [each, at] of known) if (at < offset - kept) known.delete(each);
+      }
+    }),
+    { seed: 1 },
+  );
+});
