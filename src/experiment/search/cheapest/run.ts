@@ -137,6 +137,7 @@ async function testedUntil(
   for await (const each of evidenceFor(position, DESIGN_WORTH, options, {
     isMisled: false,
     isCostly: false,
+    runsToHold: 0,
   })) {
     const lacksTime =
       each.evaluation.verdict === 'inconclusive' && each.probe.runs >= SEEDS.min && isProvisional(each);

@@ -32,6 +32,8 @@ interface SearchState {
   /** Whether a later period, or another time of the faults, has overturned the result of a measured period. */
   readonly isMisled: boolean;
   readonly isCostly: boolean;
+  /** Fewer runs have been seen to hide a failure, so they are no sign that a value holds. */
+  readonly runsToHold: number;
 }
 
 /** The most by which the worth of a close value raises its budget. */
@@ -95,7 +97,9 @@ export async function* evidenceFor(
     const isDecided = needed <= runs || runs >= most || !isComplete(trial);
     const tested = testedOf(evaluation, isDecided, { usual, most: within(work) });
     const isLast = isDecided && (verdict !== 'pass' || runs >= usual);
-    const isEarly = runs < SEEDS.min && (isMisled || !isCostly(trial));
+    const isEarly =
+      (runs < SEEDS.min && (isMisled || !isCostly(trial))) ||
+      (runs < state.runsToHold && tested.probe.excess < 0);
     const sampleWork = isClose && verdict !== 'pass' ? work : undefined;
     if (isMisled && runs <= SEEDS.min && (isLast || !isEarly) && isProvisional(tested)) {
       const scouted = await decideValue(tested, options, { isScouting: true, sampleWork });

@@ -39,7 +39,8 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
   const values = new Map<number, { readonly stages: ReturnType<typeof evidenceFor>; tested: TestedValue }>();
   const tried = () => Array.from(values.values(), ({ tested }) => tested);
   const fineness = Math.max(1, PRECISION / (range.precision || PRECISION));
-  const state = { isMisled: false, isCostly: false };
+  const state = { isMisled: false, isCostly: false, runsToHold: 0 };
+  let refuted = 0;
   const problem: Problem = {
     range,
     goal,
@@ -63,10 +64,20 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
     if (step.done === true) return reported(step.value, tried(), options, false);
     const round = await Promise.all(step.value.map(advance));
     const done = round.filter((each) => each !== undefined);
+    const failed = done.filter(({ tested }) =>
+      isRefuted(values.get(tested.number)?.tested.probe, tested.probe),
+    );
     for (const each of done) values.set(each.tested.number, each);
     if (done.length < round.length) return reported(crossingSoFar(problem), tried(), options, true);
     for (const { tested } of done) if (tested.probe.excess < 0) options.onPass?.(tested);
     state.isCostly ||= done.some(({ tested }) => isCostly(tested.evaluation.trial));
+    refuted += failed.length;
+    // Once may be the edge of a cliff. If the first seeds keep hiding a failure, the search would creep from value to value.
+    if (failed.length > 0 && refuted > 1) {
+      state.runsToHold = Math.max(state.runsToHold, ...failed.map(({ tested }) => tested.probe.runs));
+      for (const { number, probe } of tried())
+        if (probe.excess < 0 && !probe.side && probe.runs < state.runsToHold) values.delete(number);
+    }
     if (state.isMisled || !done.some(({ tested }) => tested.isOverturned)) continue;
     // The other values rest on the same period, so they say nothing either.
     state.isMisled = true;
@@ -75,6 +86,10 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
       if (!probe.isFinal && probe.excess < 0 !== holds) values.delete(number);
   }
 }
+
+/** Whether further seeds have failed a value that seemed to hold, without a metric from which its neighbours could learn. */
+const isRefuted = (before: Probe | undefined, { excess, side, runs }: Probe): boolean =>
+  before !== undefined && before.excess < 0 && before.runs < runs && excess === Infinity && side === 'fail';
 
 /** The share of a search's budget that these values have used. */
 function spentOn(tried: readonly TestedValue[]): number {
