@@ -289,6 +289,7 @@ export class CompiledClients implements Clients {
         status,
         loop.now - pending.dueAt,
       );
+    // The latency and the outcome go into the record, and the value into the history.
     this.operations.end(pending, ending);
     this.recorder.complete(pending.recorded, outcome as Reported, value, loop.now, node, error, code);
     if (outcome !== 'info' && outcome !== 'degraded') this.sessions.release(client, pending.session!);

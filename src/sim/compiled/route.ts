@@ -131,6 +131,8 @@ export class Route implements DirectSender {
     request.tokens = tokens;
     request.caller = caller;
     request.dueAt = now;
+
+    // The record and the timeout.
     const cell = this.epoch === tier.loop.epoch ? this.cell! : this.openCell();
     cell.due++;
     cell.attempts++;
@@ -141,7 +143,8 @@ export class Route implements DirectSender {
     if (now + this.timeout < timeouts.earliest) timeouts.wakeAt(now + this.timeout);
     if (identity !== undefined) this.identify(request, identity);
     if (this.isWatched === true) this.sent(request);
-    if (this.mayCallItself === true || tier.transmitsSimply(request) === false)
+
+    if (this.mayCallItself === true || tier.tryTransmit(request) === false)
       tier.transmit(this.from, request.server.id, request);
   }
 
@@ -155,6 +158,8 @@ export class Route implements DirectSender {
       tier.returned(request);
       return;
     }
+
+    // The record of this call.
     tier.network.delivered++;
     if (this.isWatched === true) this.succeeded(request);
     tier.calls.ledger.completed++;
@@ -164,6 +169,7 @@ export class Route implements DirectSender {
       cell.batch[cell.size++] = loop.now - request.dueAt;
       cell.completed++;
     } else this.flow.end(request, outcome === DEGRADED);
+
     request.caller = undefined;
     if (request.timeoutSeq >= 0) request.timeoutSeq = UNLISTED;
     if (seen !== undefined) caller!.source.seen = joinTokens(caller!.source.seen, seen);

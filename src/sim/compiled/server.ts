@@ -72,6 +72,7 @@ export class Server implements Endpoint {
       tier.deliverAsMessage(request, from, node);
       return;
     }
+    // The record: one arrival, unless it comes from the same group.
     const count = from >= this.firstMember && from <= this.lastMember ? 0 : 1;
     const cell = this.epoch === tier.loop.epoch ? this.cell! : this.cellFor(count);
     cell.offered += count;
@@ -136,9 +137,10 @@ export class Server implements Endpoint {
   respond(request: Request, outcome: Outcome, value: Json): void {
     request.outcome = outcome;
     request.result = value;
-    const isPlain = request.extras === undefined && request.caller !== undefined;
-    if (isPlain ? this.tier.transmitsSimply(request) === false : this.noteResponse(request))
-      this.tier.transmit(this.id, request.from, request);
+    if (request.extras === undefined && request.caller !== undefined) {
+      if (this.tier.tryTransmit(request) === true) return;
+    } else if (!this.noteResponse(request)) return;
+    this.tier.transmit(this.id, request.from, request);
   }
 
   /** Does the rest of `Callers.respond`. Returns false if the request has no caller, and has thereby ended. */

@@ -149,6 +149,7 @@ export class Station implements OpenStation {
   /** A job leaves its server, and the next one gets it. */
   private leave(job: Job): void {
     const { loop } = this;
+    // The record: the usual visit goes into the current cell.
     if (
       this.epoch === loop.epoch &&
       job.waited === undefined &&

@@ -39,8 +39,8 @@ class Counts {
 
 export class Task extends Job implements Caller {
   private readonly server: Server;
-  /** The next instruction. */
-  private step: Instruction | undefined = undefined;
+  /** The instruction after the one that is running or waiting. */
+  private resumeAt: Instruction | undefined = undefined;
   /** The index of the operation of its last request, or -1, and the first instruction for that. */
   private requested = -1;
   private first: Instruction | undefined = undefined;
@@ -70,20 +70,21 @@ export class Task extends Job implements Caller {
   /** Runs instructions until one of them waits. A request that has just got its thread begins with the first one. */
   override proceed(begins: boolean): void {
     const { request } = this;
-    let at = this.step;
+    let step = this.resumeAt;
     if (begins === true && this.fork === undefined) {
       if (this.requested !== request.op.index) this.lookUp(request.op);
-      at = this.first;
+      step = this.first;
     }
-    for (; at !== undefined; at = this.step) {
-      if ((this.isOpen === true || request.extras !== undefined) && at.isStep && this.endsBefore(at)) break;
-      this.step = at.next;
-      if (at.station !== undefined)
-        at.station.work(at.draws === undefined ? at.time! : at.draws.take(), this);
-      else if (at.callee !== undefined) this.call(at);
-      else if (at.opcode === 'fork') this.split(at);
+    for (; step !== undefined; step = this.resumeAt) {
+      if ((this.isOpen === true || request.extras !== undefined) && step.isStep && this.endsBefore(step))
+        break;
+      this.resumeAt = step.next;
+      if (step.station !== undefined)
+        step.station.work(step.draws === undefined ? step.time! : step.draws.take(), this);
+      else if (step.callee !== undefined) this.call(step);
+      else if (step.opcode === 'fork') this.split(step);
       else {
-        this.jump(at);
+        this.jump(step);
         continue;
       }
       return;
@@ -109,31 +110,32 @@ export class Task extends Job implements Caller {
     this.isOpen = true;
   }
 
-  private jump(at: Instruction): void {
+  private jump(step: Instruction): void {
     const { last } = this;
-    switch (at.opcode) {
+    switch (step.opcode) {
       case 'if missing':
-        if (last === MISSING) this.step = at.targets[0];
+        if (last === MISSING) this.resumeAt = step.targets[0];
         return;
       case 'end':
-        if (at.draws !== undefined && at.draws.take() >= at.amounts[0]!) return;
-        if (at.failure !== undefined) this.failWith(at.failure);
-        this.step = undefined;
+        if (step.draws !== undefined && step.draws.take() >= step.amounts[0]!) return;
+        if (step.failure !== undefined) this.failWith(step.failure);
+        this.resumeAt = undefined;
         return;
       case 'if failed':
       case 'if no':
-        if (last === undefined || last.ok || (last.status === 'no') !== (at.opcode === 'if no')) return;
+        if (last === undefined || last.ok || (last.status === 'no') !== (step.opcode === 'if no')) return;
         this.isOpen = false;
-        this.step = at.targets[0];
+        this.resumeAt = step.targets[0];
         return;
       case 'choose':
-        this.choose(at);
+        this.choose(step);
         return;
       case 'repeat':
-        this.trunk.counted().rounds.delete(at.name);
+        this.trunk.counted().rounds.delete(step.name);
         return;
       case 'again':
-        if (!this.isOpen && this.trunk.counted().next(at.name) < at.amounts[0]!) this.step = at.targets[0];
+        if (!this.isOpen && this.trunk.counted().next(step.name) < step.amounts[0]!)
+          this.resumeAt = step.targets[0];
     }
   }
 
@@ -142,7 +144,7 @@ export class Task extends Job implements Caller {
     let draw = drawFrom(this.request.identity!.operationSeed, purpose);
     let way = 0;
     for (; way < amounts.length && draw >= amounts[way]!; way++) draw -= amounts[way]!;
-    if (way < amounts.length) this.step = targets[way];
+    if (way < amounts.length) this.resumeAt = targets[way];
   }
 
   private finish(): void {
@@ -154,7 +156,7 @@ export class Task extends Job implements Caller {
     }
     const outcome = isOpen === true ? this.failure() : this.isDegraded === true ? DEGRADED : OK;
     const value = isOpen === true ? null : this.value;
-    this.clear();
+    this.release();
     server.respond(request, outcome, value);
   }
 
@@ -165,7 +167,8 @@ export class Task extends Job implements Caller {
       : resultOf({ ...last, status: 'unknown', value: null });
   }
 
-  private clear(): void {
+  /** Frees its thread, and makes it ready for another request. */
+  private release(): void {
     this.value = null;
     this.last = this.counts = this.fork = undefined;
     this.isOpen = this.isDegraded = this.hasChanged = false;
@@ -178,11 +181,13 @@ export class Task extends Job implements Caller {
     return this.request;
   }
 
-  private call(at: Instruction): void {
+  private call(step: Instruction): void {
     const { request } = this;
-    const op = at.op ?? this.op!;
+    const op = step.op ?? this.op!;
     const route =
-      at.route !== undefined && at.route.op.index === op.index ? at.route : this.program.routeOf(at, op);
+      step.route !== undefined && step.route.op.index === op.index
+        ? step.route
+        : this.program.routeOf(step, op);
     const own = request.identity;
     route.call(
       this,
@@ -226,9 +231,9 @@ export class Task extends Job implements Caller {
 
   // ---- branches
 
-  private split(at: Instruction): void {
-    if (at.targets.length === 0) at.targets = at.branches.flatMap((create) => create());
-    const { targets } = at;
+  private split(step: Instruction): void {
+    if (step.targets.length === 0) step.targets = step.branches.flatMap((create) => create());
+    const { targets } = step;
     const { server, request } = this;
     const fork: Fork = {
       parent: this,
@@ -241,7 +246,7 @@ export class Task extends Job implements Caller {
       branch.fork = fork;
       branch.requested = -1;
       branch.op = this.op;
-      branch.step = first;
+      branch.resumeAt = first;
       branch.value = this.value;
       if (request.identity !== undefined)
         branch.counted().branch = mix(this.counted().branch, ++this.counted().branches);
@@ -257,7 +262,7 @@ export class Task extends Job implements Caller {
       if (branch.isOpen) failure ??= branch.last;
       this.hasChanged ||= branch.hasChanged;
       this.isDegraded ||= branch.isDegraded;
-      branch.clear();
+      branch.release();
     }
     this.last = failure ?? (value === null ? MISSING : OK);
     this.isOpen = failure !== undefined;

@@ -200,8 +200,8 @@ export class Tier implements Carrier {
 
   // ---- the network
 
-  /** Sends the request or the reply of a direct call between two nodes, and returns true, unless `transmit` must do that. */
-  transmitsSimply(request: Request): boolean {
+  /** Schedules the arrival of a direct call's request or reply after the latency. Returns false if `transmit` must do that. */
+  tryTransmit(request: Request): boolean {
     const { network } = this;
     if (this.isSimple === false || network.rules.length > 0) return false;
     network.sent++;
