@@ -6,7 +6,7 @@ import type { Log, Replica } from './types.js';
 
 /**
  * The acknowledgements of a partition. There may be millions, so they are kept as numbers: for each, the time and the
- * number of records, and then the offset and the id of each record. A record that is lost gets the offset -1.
+ * number of records, and then the offset and the id of each record. A record that is lost gets the id `NaN`.
  */
 interface Promises {
   epoch: number;
@@ -37,9 +37,10 @@ export function monitor(group: MonitoredGroup<Log>): Monitor<Log> {
     const { log, name, lastLeader, epoch } = partition;
     let missing: number | undefined;
     for (let i = index + 2; i < nextAfter(all, index); i += 2) {
-      if (all[i]! < log.start || log.recordAt(all[i]!)?.id === all[i + 1]) continue;
+      const id = all[i + 1];
+      if (Number.isNaN(id) || all[i]! < log.start || log.recordAt(all[i]!)?.id === id) continue;
       missing ??= all[i];
-      all[i] = -1;
+      all[i + 1] = Number.NaN;
       lost++;
       lossMax = Math.max(lossMax, now - all[index]!, 1);
     }

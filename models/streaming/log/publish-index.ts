@@ -23,7 +23,12 @@ export class PublishIndex {
   }
 
   add(id: PublishId, offset: number): void {
-    if (id <= this.highest) return void this.overtaken.set(id, offset);
+    if (id <= this.highest) {
+      // The markers of a broker share one id, and the map must stay in the order of offsets.
+      this.overtaken.delete(id);
+      this.overtaken.set(id, offset);
+      return;
+    }
     this.highest = id;
     this.ids.push(id);
     this.offsets.push(offset);

@@ -34,8 +34,12 @@ export function simulateAndFollow(
   if (!needsSpans(scenario, models, follow) || earlier?.isPast) return execute(scenario, models, options);
   const sampled = sampledPeriods(scenario, options.seed);
   // Repeating a short beginning costs less than replaying the whole run for its spans.
-  const isNew = sampled.length === 1 && 2 * (earlier?.endedAt ?? Infinity) < scenario.duration;
-  const run = execute(scenario, models, { ...tracing(options, sampled, follow), ...(isNew && { isNew }) });
+  const isShort = 2 * (earlier?.endedAt ?? Infinity) < scenario.duration;
+  const mayGoOn = (nodes: Nodes) => spansOf.get(nodes)?.canResume(sampled) === true;
+  const run = execute(scenario, models, {
+    ...tracing(options, sampled, follow),
+    ...(isShort && { mayGoOn }),
+  });
   return execute === simulate ? withSpans(run, scenario, models, options, follow) : run;
 }
 

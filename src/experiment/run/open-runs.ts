@@ -8,6 +8,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { asSimulated, entriesOf } from '../../scenario/timing.js';
 import { hasRealServer } from './determinism/unrepeatable.js';
+import type { Nodes } from './node-names.js';
 import { isSameData } from './same-data.js';
 import { preparedAt } from './simulate/preparation.js';
 import { preparationFor, Run, type SimulateOptions, type simulate, withFallback } from './simulate.js';
@@ -35,7 +36,7 @@ export const withRun: typeof withOpenRun = (scenario, models, options, use) =>
 function withOpenRun<T>(
   scenario: Scenario,
   models: Models,
-  options: SimulateOptions & { readonly isNew?: boolean },
+  options: SimulateOptions & { readonly mayGoOn?: (nodes: Nodes) => boolean },
   use: (run: Run) => T,
 ): T {
   const { seed, queue = 'fast', shuffleTies = false, histories = 'all', isShown = true, trace } = options;
@@ -51,7 +52,7 @@ function withOpenRun<T>(
   const known = alike.findLast(
     ({ options: own, run }) =>
       own.seed === seed &&
-      !options.isNew &&
+      options.mayGoOn?.(run.world.nodes) !== false &&
       !options.unsupported &&
       (!isShown || (own.isShown !== false && isSameData(own.trace, trace))) &&
       run.canReach(scenario, options),

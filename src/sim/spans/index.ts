@@ -75,9 +75,14 @@ export class Spans implements Observer {
     return this.roots.periods;
   }
 
+  /** Whether tracing has not ended, and these periods begin with those so far. */
+  canResume(periods: readonly SampledPeriod[]): boolean {
+    const first = periods.slice(0, this.periods.length);
+    return this.concluded === undefined && JSON.stringify(first) === JSON.stringify(this.periods);
+  }
+
   resume(periods: readonly SampledPeriod[] = []): void {
-    const goesOn = JSON.stringify(periods.slice(0, this.periods.length)) === JSON.stringify(this.periods);
-    if (goesOn && this.concluded === undefined) this.roots.periods = periods;
+    if (this.canResume(periods)) this.roots.periods = periods;
     else this.conclude();
   }
 

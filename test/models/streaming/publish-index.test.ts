@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { PublishIndex } from '../../../models/streaming/log/publish-index.js';
 
-test('it finds each publish in any order of ids, until its offset is forgotten', () => {
+test('it finds each publish in any order of ids, also repeated ones, until its offset is forgotten', () => {
   const steps = fc.array(fc.record({ id: fc.nat(40), forgets: fc.boolean(), kept: fc.nat(12) }), {
     minLength: 30,
   });
@@ -13,8 +13,8 @@ test('it finds each publish in any order of ids, until its offset is forgotten',
       const known = new Map<number, number>();
       for (const [offset, { id, forgets, kept }] of all.entries()) {
         expect(index.offsetOf(id)).toBe(known.get(id));
-        if (!known.has(id)) index.add(id, offset);
-        known.set(id, known.get(id) ?? offset);
+        index.add(id, offset);
+        known.set(id, offset);
         if (!forgets) continue;
         index.forgetBelow(offset - kept);
         for (const [each, at] of known) if (at < offset - kept) known.delete(each);

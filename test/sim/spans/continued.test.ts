@@ -8,8 +8,8 @@ import { withTimes } from '../../../src/scenario/timing.js';
 import { parsed } from '../../support/evaluated.js';
 import { models } from '../../support/small-scenario.js';
 
-/** Reads a run of 20 s, and continues it to 30 s. Its spans must equal those of a new run. */
-function continued(seed: string, work: string, isReported = false) {
+/** Reads a run of 20 s, and continues it. Its spans must equal those of a new run. */
+function continued(seed: string, work: string, isReported = false, seconds = 30) {
   const read = parsed(`
 duration: 20s
 warmUp: 1s
@@ -22,13 +22,13 @@ clients: { users: { target: api, arrivals: poisson(150/s), timeout: 10s } }`);
   const options = { seed, histories: 'needed' } as const;
   const first = simulateAndFollow(scenario, models, options, 'system', simulateOrContinue);
   if (isReported) withSpans(first, scenario, models, options, 'system');
-  const longer = withTimes(scenario, { duration: 30 * SECOND });
+  const longer = withTimes(scenario, { duration: seconds * SECOND });
   const next = continuing({ scenario, evaluator: { runs: [first.record] } }, longer);
   const run = simulateAndFollow(next, models, options, 'system', simulateOrContinue);
   const onSend = vi.fn();
   const watched = { ...options, onSend };
   const { traced } = withSpans(run, next, models, watched, 'system');
-  expect(run.nodes).toBe(first.nodes);
+  expect(run.nodes === first.nodes).toBe(seconds === 30);
   expect(traced).toEqual(simulateAndFollow(next, models, options, 'system').traced);
   return { isReplayed: onSend.mock.calls.length > 0, operations: traced!.paths[0]!.operations };
 }
@@ -45,4 +45,8 @@ test('they come from a replay if the earlier run has waited long for its operati
 
 test('they come from a replay if those of the earlier run have been read', () => {
   expect(continued('3', 'exponential(20ms)', true).isReplayed).toBe(true);
+});
+
+test('a short beginning whose spans have been read is repeated, so that the whole run needs no replay', () => {
+  expect(continued('4', 'exponential(20ms)', true, 60).isReplayed).toBe(false);
 });

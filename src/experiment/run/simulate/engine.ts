@@ -28,7 +28,7 @@ const OPTIONS: Accepted = {
     'addressSeed',
     'histories',
     'isShown',
-    'isNew',
+    'mayGoOn',
     'hasOneWindow',
     'watchesDisturbances',
     'trace',

@@ -76,7 +76,8 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
     if (failed.length > 0 && refuted > 1) {
       state.runsToHold = Math.max(state.runsToHold, ...failed.map(({ tested }) => tested.probe.runs));
       for (const { number, probe } of tried())
-        if (probe.excess < 0 && !probe.side && probe.runs < state.runsToHold) values.delete(number);
+        if (probe.excess < 0 && !probe.side && !probe.isFinal && probe.runs < state.runsToHold)
+          values.delete(number);
     }
     if (state.isMisled || !done.some(({ tested }) => tested.isOverturned)) continue;
     // The other values rest on the same period, so they say nothing either.
