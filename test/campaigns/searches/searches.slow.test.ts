@@ -79,7 +79,10 @@ expect: [ ${slo} ]`);
     : await runLimit({ ...search, axis: undefined }, runnerOf());
   const { answer, crossing, nextCheaper } = found!.result;
   expect(found!.interrupted).toBe(false);
-  if (answer === null) return { isSafe: true, isCovered: false };
+  if (answer === null) {
+    console.log(`system ${number}: ${servers} servers at ${rate.toFixed(2)}/s, ${slo}: no answer`);
+    return { isSafe: true, isCovered: false };
+  }
   const { low = nextCheaper?.number ?? Infinity, high = answer.number } = crossing ?? {};
   const truth = isOfSize ? servers : limit;
   console.log(`system ${number}: ${servers} servers, ${slo}: ${truth.toPrecision(4)} in ${low} to ${high}`);
