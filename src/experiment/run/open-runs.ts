@@ -16,7 +16,7 @@ import { preparationFor, Run, type SimulateOptions, type simulate, withFallback 
 /** The number of open runs, and of those of one scenario. Its first seeds stay, because they are the ones that go on. */
 const RUNS_MAX = 8;
 export const OPEN_SEEDS_MAX = 5;
-/** Above this size of the heap, all runs are closed. */
+/** Above this size of the heap, a run closes all others. The largest runs cost the most to replay, so the last one stays. */
 const HEAP_BYTES_MAX = 512 * 2 ** 20;
 
 interface Entry {
@@ -58,7 +58,7 @@ function withOpenRun<T>(
       run.canReach(scenario, options),
   );
   // A run that throws is in an unknown state, so it is not open while it is in use.
-  entries = entries.filter((each) => each !== known);
+  entries = heapBytes() > HEAP_BYTES_MAX ? [] : entries.filter((each) => each !== known);
   const isFirst = alike.every((each) => !each.isFirst || each.options.seed === seed);
   const entry = known ?? { system, options, isFirst, run: new Run(scenario, models, options) };
   const result = use(entry.run);
@@ -67,7 +67,6 @@ function withOpenRun<T>(
   if (canGoOn && (known || isFirst || alike.length < OPEN_SEEDS_MAX)) entries.push(entry);
   const spare = entries.findIndex((each) => !each.isFirst && each !== entry && !alike.includes(each));
   if (entries.length > RUNS_MAX) entries.splice(Math.max(0, spare), 1);
-  if (heapBytes() > HEAP_BYTES_MAX) entries = [];
   return result;
 }
 
@@ -82,7 +81,7 @@ function identityOf(stated: Scenario, models: Models, options: SimulateOptions):
   return [rest, entriesOf(faults), preparationFor(scenario, models, options) && preparedAt(scenario)];
 }
 
-/** Node and Chromium tell the size of the heap. Elsewhere no run stays open. */
+/** Node and Chromium tell the size of the heap. Elsewhere only the last run stays open. */
 function heapBytes(): number {
   const { process, performance } = globalThis as {
     process?: { memoryUsage?: () => { heapUsed: number; arrayBuffers: number } };
