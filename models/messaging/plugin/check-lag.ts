@@ -99,7 +99,8 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
   const isMet = value < limit || (inclusive && value === limit);
   const isLowerBound = !isMet && longest.to === Infinity;
   const observed = `longest lag ${isLowerBound ? 'at least ' : ''}${formatBeside(value, limit, formatDuration)}${whose}${when}${excused}`;
-  if (isMet) return evaluateMet(evaluation('pass', observed, count, { value }), waits(), limit, record);
+  if (isMet)
+    return evaluateMet(evaluation('pass', observed, count, { value }), waits(), count, limit, record);
   const reason = `${observed}: ${describeWait(longest)}`;
   const at = Math.max(since, longest.from + limit);
   return evaluation('fail', observed, count, {
@@ -120,6 +121,7 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
 function evaluateMet(
   passed: Evaluation,
   waits: Iterable<Wait>,
+  count: number,
   limit: Duration,
   { faults, endedAt }: DeliveryRecord,
 ): Evaluation {
@@ -128,18 +130,16 @@ function evaluateMet(
       faults.filter((each) => each.nodes.length > 0 && each.to >= endedAt),
       ({ from }) => from,
     )?.from ?? 0;
-  const open: Duration[] = [];
-  const closed: Duration[] = [];
-  let hasEnded = false;
+  // The ages fill it from the start, and the lags from the end.
+  const times = new Float64Array(count);
+  let [open, closed] = [0, count];
   for (const { from, to } of waits) {
-    hasEnded ||= to < Infinity;
-    if (to === Infinity) open.push(endedAt - from);
-    else if (to >= since) closed.push(to - from);
+    if (to === Infinity) times[open++] = endedAt - from;
+    else if (to >= since) times[--closed] = to - from;
   }
-  if (!hasEnded) return nothingChecked('every message was still in the queue at the end of the run');
-  const descending = (times: readonly Duration[]) => new Float64Array(times).sort().reverse();
-  const ages = descending(open);
-  const lags = descending(closed);
+  if (open === count) return nothingChecked('every message was still in the queue at the end of the run');
+  const ages = times.subarray(0, open).sort().reverse();
+  const lags = times.subarray(closed).sort().reverse();
   const longest = lags[0] ?? 0;
   const isGrowing = (age: Duration) => age - longest > (limit - longest) / 4;
   const overdue =

@@ -106,13 +106,14 @@ function ofBroker(
         : kept.topics === undefined || publishesOf(kept).length > 0;
     const isPlain = (kept: number) =>
       !dead.has(kept) && !skipped.has(kept) && isDeliveredOnlyTo(subscribers, packed, kept);
-    const order: number[] = [];
+    const order = new Int32Array(entries.values.length);
+    let count = 0;
     const subscribed = new Map<Entry | number, Entry>();
     for (const kept of entries.values) {
       if (subscribed.has(kept) || !isSubscribed(kept)) continue;
-      if (typeof kept === 'number' && isPlain(kept)) order.push(held.has(kept) ? ~kept : kept);
+      if (typeof kept === 'number' && isPlain(kept)) order[count++] = held.has(kept) ? ~kept : kept;
       else {
-        order.push(NOT_PACKED + subscribed.size);
+        order[count++] = NOT_PACKED + subscribed.size;
         subscribed.set(kept, typeof kept === 'number' ? unpacked(packed, kept) : kept);
       }
     }
@@ -146,8 +147,8 @@ function ofBroker(
       consumers: [...new Set(ids.map((id) => nodes[id]!.group.name))],
       source: undefined,
       messages,
-      ...(order.length > messages.length && {
-        packed: { ...packed, order: Int32Array.from(order), consumers },
+      ...(count > messages.length && {
+        packed: { ...packed, order: order.subarray(0, count), consumers },
       }),
       down: own.find(({ mode }) => mode === 'down')?.name,
     };

@@ -11,14 +11,24 @@ import type { Entry } from './types.js';
 export const NOT_PACKED = 2 ** 30;
 
 const CHUNK = 4096;
-/** A message has its number of deliveries, key, value and topic. Its publish and its deliveries follow. */
-const HEAD = 4;
-const TRANSFER = 5;
-const DELIVERIES_MAX = 4;
+/** A message has its topic with its number of deliveries, its key and its value. Its publish and its deliveries follow. */
+const HEAD = 3;
+/** A transfer has both names, the times of the request and of the response, and both positions. */
+const TRANSFER = 4;
+/** Two numbers share one double as `high * MAX + low`. These are the limits of the low ones. */
+const DELIVERIES_MAX = 5;
 const NAMES_MAX = 2 ** 24;
+const POSITIONS_MAX = 2 ** 26;
 
-const isPlain = ({ status, receipts, redelivered, error }: Transfer): boolean =>
-  status === 'ok' && receipts === 1 && !redelivered && error === undefined;
+/** The operator % is slow for numbers above 2^31. */
+const lowOf = (both: number, max: number): number => both - Math.floor(both / max) * max;
+
+const isPlain = ({ status, receipts, redelivered, error, response }: Transfer): boolean =>
+  status === 'ok' &&
+  receipts === 1 &&
+  !redelivered &&
+  error === undefined &&
+  response!.position < POSITIONS_MAX;
 
 /** A message has room for at least one delivery, so that most never move. */
 export class Packer {
@@ -28,7 +38,7 @@ export class Packer {
 
   /** Returns `undefined` if the history is not plain. */
   pack({ key, value, topics, publishes, deliveries, drops, isShared, packedAt }: Entry): number | undefined {
-    if (isShared || publishes.length !== 1 || deliveries.length > DELIVERIES_MAX || drops.length > 0)
+    if (isShared || publishes.length !== 1 || deliveries.length >= DELIVERIES_MAX || drops.length > 0)
       return undefined;
     if (typeof key !== 'number' || (typeof value !== 'number' && value !== null)) return undefined;
     if (!isPlain(publishes[0]!) || !deliveries.every(isPlain)) return undefined;
@@ -36,17 +46,16 @@ export class Packer {
     const index = room === 1 && packedAt !== undefined ? packedAt : this.extend(HEAD + TRANSFER * (1 + room));
     const chunk = chunkOf(this.data, index);
     let at = index % CHUNK;
-    chunk[at++] = deliveries.length;
+    chunk[at++] =
+      (topics === undefined ? 0 : 1 + this.numberOf(topics[0]!)) * DELIVERIES_MAX + deliveries.length;
     chunk[at++] = key;
     chunk[at++] = value ?? Number.NaN;
-    chunk[at++] = topics === undefined ? -1 : this.numberOf(topics[0]!);
     for (let i = -1; i < deliveries.length; i++) {
       const { from, to, sent, response } = i < 0 ? publishes[0]! : deliveries[i]!;
       chunk[at++] = this.numberOf(from) * NAMES_MAX + this.numberOf(to);
       chunk[at++] = sent.at;
-      chunk[at++] = sent.position;
       chunk[at++] = response!.at;
-      chunk[at++] = response!.position;
+      chunk[at++] = sent.position * POSITIONS_MAX + response!.position;
     }
     return index;
   }
@@ -70,8 +79,8 @@ export class Packer {
 const chunkOf = ({ chunks }: Packed, index: number): Float64Array => chunks[Math.floor(index / CHUNK)]!;
 
 export function topicOf(packed: Packed, index: number): string | undefined {
-  const number = chunkOf(packed, index)[(index % CHUNK) + 3]!;
-  return number < 0 ? undefined : packed.names[number];
+  const number = Math.floor(chunkOf(packed, index)[index % CHUNK]! / DELIVERIES_MAX);
+  return number === 0 ? undefined : packed.names[number - 1];
 }
 
 /** It has no origin, because messages are packed only if no expectation has a source. */
@@ -81,7 +90,8 @@ export function unpacked(packed: Packed, index: number): Entry {
   const value = chunk[at + 2]!;
   const topic = topicOf(packed, index);
   const deliveries: Transfer[] = [];
-  for (let i = 1; i <= chunk[at]!; i++) deliveries.push(transferAt(packed, chunk, at + HEAD + i * TRANSFER));
+  for (let i = 1; i <= lowOf(chunk[at]!, DELIVERIES_MAX); i++)
+    deliveries.push(transferAt(packed, chunk, at + HEAD + i * TRANSFER));
   const publishes = [transferAt(packed, chunk, at + HEAD)];
   const entry: Entry = {
     key: chunk[at + 1]!,
@@ -100,9 +110,9 @@ function transferAt(packed: Packed, chunk: Float64Array, at: number): Transfer {
   return {
     from: packed.names[Math.floor(chunk[at]! / NAMES_MAX)]!,
     to: receiverAt(packed, chunk, at),
-    sent: { at: chunk[at + 1]!, position: chunk[at + 2]! },
+    sent: { at: chunk[at + 1]!, position: Math.floor(chunk[at + 3]! / POSITIONS_MAX) },
     receipts: 1,
-    response: { at: chunk[at + 3]!, position: chunk[at + 4]! },
+    response: { at: chunk[at + 2]!, position: lowOf(chunk[at + 3]!, POSITIONS_MAX) },
     status: 'ok',
     error: undefined,
     redelivered: false,
@@ -111,12 +121,12 @@ function transferAt(packed: Packed, chunk: Float64Array, at: number): Transfer {
 }
 
 const receiverAt = ({ names }: Packed, chunk: Float64Array, at: number): string =>
-  names[chunk[at]! - Math.floor(chunk[at]! / NAMES_MAX) * NAMES_MAX]!;
+  names[lowOf(chunk[at]!, NAMES_MAX)]!;
 
 export function isDeliveredOnlyTo(nodes: ReadonlySet<string>, packed: Packed, index: number): boolean {
   const chunk = chunkOf(packed, index);
   const at = index % CHUNK;
-  for (let i = 1; i <= chunk[at]!; i++)
+  for (let i = 1; i <= lowOf(chunk[at]!, DELIVERIES_MAX); i++)
     if (!nodes.has(receiverAt(packed, chunk, at + HEAD + i * TRANSFER))) return false;
   return true;
 }
@@ -129,10 +139,10 @@ export function packedWaitAt({ packed }: Flow, position: number): { from: number
   const chunk = chunkOf(packed, index);
   const at = index % CHUNK;
   const from = chunk[at + HEAD + 1]!;
-  for (let i = 1; i <= chunk[at]!; i++) {
+  for (let i = 1; i <= lowOf(chunk[at]!, DELIVERIES_MAX); i++) {
     const delivery = at + HEAD + i * TRANSFER;
     if (packed.consumers.has(receiverAt(packed, chunk, delivery)))
-      return { from, to: Math.max(from, chunk[delivery + 3]!) };
+      return { from, to: Math.max(from, chunk[delivery + 2]!) };
   }
   return signed < 0 ? { from, to: Infinity } : undefined;
 }
