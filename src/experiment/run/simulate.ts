@@ -224,7 +224,9 @@ export class Run {
 
   /** Runs to the duration of the scenario, and then until the work of that time has ended. */
   private advance(stated: Scenario, options: SimulateOptions): void {
-    const { world, driver, parts, shown } = this;
+    const { world, driver, parts } = this;
+    // The record of a pilot run is replaced by that of its continuation, so it needs no copy.
+    const shown = stated.timing?.isChosen && options.isShown !== false ? undefined : this.shown;
     const hasBegun = world.kernel.events > 0 || this.reached !== undefined;
     const scenario = hasBegun ? asSimulated(stated, options.seed) : this.current;
     const horizon = horizonOf(stated, options.seed);
