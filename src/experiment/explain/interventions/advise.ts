@@ -285,7 +285,9 @@ const isClose = ({ reason }: ExpectationResult): boolean => reason?.kind === 'cl
 const affordableRuns = ({ clues, screen }: Setup): number =>
   Math.min(
     SEEDS.max,
-    Math.floor((ALLOWANCE.close * ceilingOf(clues.scenario)) / (screen.base.observation.events + RUN_OVERHEAD)),
+    Math.floor(
+      (ALLOWANCE.close * ceilingOf(clues.scenario)) / (screen.base.observation.events + RUN_OVERHEAD),
+    ),
   );
 
 /** The stopping rule of `foretell run`, with fewer runs at most, but enough that the failure would have recurred several times. */

@@ -112,7 +112,11 @@ async function bestAttempt(
   // Once a change counts, a rival that misses the bound by far need not finish.
   await search.advance({ priorityMin: 0, size: BATCH_SIZE - 1, isRace: most() > 0 });
   while (search.attempts.length < ATTEMPTS_MAX && most() < GAIN.decisive)
-    if (!(await search.advance(most() > 0 ? { priorityMin: RIVAL_PRIORITY, isRace: true } : { priorityMin: 0 }))?.length) break;
+    if (
+      !(await search.advance(most() > 0 ? { priorityMin: RIVAL_PRIORITY, isRace: true } : { priorityMin: 0 }))
+        ?.length
+    )
+      break;
   // Threads that wait for busy hardware fill first, but more of them would hardly move the limit.
   const isBusyHardware = (each: Candidate) => rankOf(each) === 1 && relieves(each, screen.base);
   if (most() > 0 && !passed().some(({ moves }) => moves.every(({ candidate }) => isBusyHardware(candidate))))
