@@ -54,8 +54,10 @@ export function* moveFaults(stated: Scenario, measured: Trial, inquiry: Inquiry)
   const count = Math.min(MOVES_MAX, seedsWithin(Math.min(workLeft, work), costOf(measured)));
   const suspects: { readonly trial: Trial; readonly size: number }[] = [];
   let tried = 0;
-  for (const shift of shiftsOf(scenario, count)) {
-    const trial = yield* trialOf(movedBy(scenario, shift), models, [evaluator.runs[0]!.seed]);
+  for (const [i, shift] of shiftsOf(scenario, count).entries()) {
+    // The seeds take turns, because one of them may be lucky at every time.
+    const { seed } = evaluator.runs[i % evaluator.runs.length]!;
+    const trial = yield* trialOf(movedBy(scenario, shift), models, [seed]);
     if (!isComplete(trial) || trial.evaluator.runs[0]!.faults.some(isIdle)) continue;
     tried += 1;
     const { size } = suspicionsOf(trial);
