@@ -285,8 +285,9 @@ function* untilRecovered(stated: Scenario, models: Models): Procedure<Scenario> 
     .map((each) => keywordAndDataOf(each))
     .map((own) => own?.[0].calmAtEnd?.(own[1], USUAL_DURATION) ?? 0);
   const waits = expect.map((each) => ('within' in each && Number.isFinite(each.within) ? each.within! : 0));
-  const after = Math.max(window, usualLength(stated) + Math.max(0, ...calm, ...waits));
-  let end = cycles > 0 ? last + cycles : roundUp(last + after);
+  // The longer of the usual time and the window is too short: the web stack would not show its recovery from an outage of 30 s.
+  let end =
+    cycles > 0 ? last + cycles : roundUp(last + usualLength(stated) + Math.max(window, ...calm, ...waits));
   let trial: Trial | undefined;
   let reach: Instant | undefined;
   for (;;) {
