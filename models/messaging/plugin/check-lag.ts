@@ -132,7 +132,8 @@ function evaluateMet(
     )?.from ?? 0;
   // The ages fill it from the start, and the lags from the end.
   const times = new Float64Array(count);
-  let [open, closed] = [0, count];
+  let open = 0;
+  let closed = count;
   for (const { from, to } of waits) {
     if (to === Infinity) times[open++] = endedAt - from;
     else if (to >= since) times[--closed] = to - from;
