@@ -56,7 +56,8 @@ export function pilot(
     seed,
     isShown: false,
     watchesDisturbances: true,
-    isNew: warmUpBy.kind === 'operations',
+    // Operations are counted from the start.
+    mayGoOn: () => warmUpBy.kind !== 'operations',
   } as const;
   return withRun(scenario, models, settings, (run) => {
     const { kernel, recorder } = run.world;
