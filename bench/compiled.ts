@@ -41,7 +41,7 @@ const ROWS: Readonly<Record<string, Row>> = {
 const NO_SHEDDING = 'maxInFlight: 1000000';
 
 /** The CLI runs with the same flags. */
-const FLAGS = ['--no-allocation-site-pretenuring', '--heap-growing-percent=50', '--expose-gc'];
+const FLAGS = ['--no-allocation-site-pretenuring', '--heap-growing-percent=80', '--expose-gc'];
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
