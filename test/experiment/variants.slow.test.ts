@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { disturbanceOf } from '../../src/experiment/run/disturbance.js';
+import { earlierOf, withEarlier } from '../../src/experiment/run/earlier.js';
 import type { Point } from '../../src/experiment/run/job.js';
 import { MEMO_BYTES_MAX, MEMO_RUNS_MAX } from '../../src/experiment/run/memo.js';
 import type { Job, Outcome, Runner } from '../../src/experiment/run/runs.js';
@@ -18,6 +19,7 @@ import {
   runVariants,
 } from '../../src/experiment/verdict/variants.js';
 import { openScenario } from '../../src/host/files/scenario-file.js';
+import { SECOND } from '../../src/kernel/time.js';
 import { type LoadedScenario, NO_MODEL_FILES, type ScenarioFile } from '../../src/scenario/source.js';
 import { scenarioWith, service } from '../sim/spans/followed.js';
 import { listOf, runnerOf } from '../support/runner.js';
@@ -125,6 +127,15 @@ describe('the memo', () => {
     expect(await jobsFor(pointOf({ duration: '11s' }), 3)).toBe(3);
     expect(await jobsFor({ ...pointOf(), followed: '1' }, 3)).toBe(1);
     expect(await jobsFor({ ...pointOf(), models: new Map() }, 3)).toBe(3);
+  });
+
+  test('repeats only the seed that continues an earlier run', async () => {
+    const runner = counting(stub);
+    const point = pointOf();
+    const earlier = earlierOf({ ...point, evaluator: { runs: [{ seed: '2', endedAt: SECOND }] } });
+    await run(point, 3, runner);
+    await run({ ...point, scenario: withEarlier(point.scenario, earlier) }, 3, runner);
+    expect(runner.jobs.map(({ seed }) => seed)).toEqual(['1', '2', '3', '2']);
   });
 
   test.each([

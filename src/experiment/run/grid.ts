@@ -80,7 +80,7 @@ export const bordersOf = (scenario: Scenario, seed: string): readonly Instant[] 
   bordersAfter(scenario, recordedBy(scenario, seed));
 
 /** The earlier run whose cells a seed keeps. The seeds that run beside a large pilot run have the same ones; see `ahead.ts`. */
-const recordedBy = (scenario: Scenario, seed: string): EarlierRun | undefined =>
+export const recordedBy = (scenario: Scenario, seed: string): EarlierRun | undefined =>
   earlierRun(scenario, seed) ??
   (isLarge(scenario) && !scenario.timing?.isLater ? scenario.timing?.earlier?.[0] : undefined);
 

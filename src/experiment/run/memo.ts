@@ -7,6 +7,8 @@
 import { cached } from '../../kernel/cached.js';
 import { sumOf } from '../../kernel/collect.js';
 import { isOwnKeyword } from '../../language/outside.js';
+import type { Timing } from '../../scenario/stated-times.js';
+import { recordedBy } from './grid.js';
 import type { Point } from './job.js';
 import type { Job, Outcome, Runner, Work } from './runs.js';
 import { isSameData } from './same-data.js';
@@ -36,7 +38,7 @@ export function memoFor(runs: number, runner: Runner): Work['memo'] {
 
 async function recall(entries: Entry[], { point, seed }: Job, run: () => Promise<Outcome>): Promise<Outcome> {
   const entry = entryFor(entries, point);
-  const key = JSON.stringify([seed, seed === point.followed]);
+  const key = JSON.stringify([seed, seed === point.followed, recordedBy(point.scenario, seed)]);
   const known = entry.outcomes.get(key);
   // A run in progress may stop at a limit of the variant that started it. Such an outcome is not kept.
   const isCutShort = (each: Outcome) =>
@@ -71,8 +73,7 @@ const reachesLimit = (outcome: Outcome, { scenario }: Point): boolean =>
 
 function entryFor(entries: Entry[], { scenario, models }: Point): Entry {
   // Keep a copy, because the original scenario keeps its preparation alive, which may be large.
-  // Whether a verdict looks beyond the measured period changes no run either.
-  const timing = scenario.timing && { ...scenario.timing, isContinued: true };
+  const timing = scenario.timing && sharedTiming(scenario.timing);
   const content = [{ ...scenario, stopsIfHopeless: false, maxEvents: 0, timing }, models];
   const index = entries.findLastIndex((each) => isSameData(each.content, content));
   const entry =
@@ -82,6 +83,12 @@ function entryFor(entries: Entry[], { scenario, models }: Point): Entry {
   entries.push(entry);
   return entry;
 }
+
+/** Whether a verdict looks beyond the measured period changes no run, and an earlier run changes only those that keep its cells. */
+const sharedTiming = ({ isContinued, earlier, ...rest }: Timing) =>
+  Object.entries(rest)
+    .filter(([, value]) => value !== undefined)
+    .sort(([a], [b]) => (a < b ? -1 : 1));
 
 /** Adds the size of the outcome to the entry. Returns false if it does not fit. */
 function reserve(entry: Entry, outcome: Outcome): boolean {

@@ -195,7 +195,8 @@ function atTimesOf(shown: Scenario | undefined, variant: LoadedScenario, isChang
   const expect = scenario.expect.filter(({ text }) => shown.expect.some((each) => each.text === text));
   // Only the unchanged design has earlier runs. One that went beyond the period has a digest that no variant can match.
   const earlier = isChanged || timing.earlier?.some(({ isPast }) => isPast) ? undefined : timing.earlier;
-  return { ...variant, scenario: checking(withTimes(scenario, times, { ...timing, earlier }), expect) };
+  const own = { ...timing, earlier, timers: scenario.timing!.timers };
+  return { ...variant, scenario: checking(withTimes(scenario, times, own), expect) };
 }
 
 const counted = <T>(procedure: Procedure<T>, effort: Effort): Procedure<T> =>
