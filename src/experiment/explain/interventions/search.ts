@@ -6,7 +6,7 @@
  * threads.
  */
 
-import { greatest, put } from '../../../kernel/collect.js';
+import { greatest, numbersFrom, put } from '../../../kernel/collect.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { addsCapacity, type Candidate, isFree } from './candidate.js';
 import { pressureOn } from './observation.js';
@@ -371,11 +371,12 @@ export function extended(
   const present = moves.find((move) => move.candidate === candidate)?.step ?? -1;
   const wanted = by * (steps[present]?.factor ?? 1);
   const others = moves.filter((move) => move.candidate !== candidate);
-  for (
-    let step = steps.findLastIndex(({ factor }, i) => factor <= wanted || i === present + 1);
-    step > present;
-    step--
-  )
-    if (screen.accepts(settingsOf([...others, { candidate, step }]))) return [...others, { candidate, step }];
-  return undefined;
+  const generous = steps.findLastIndex(({ factor }, i) => factor <= wanted || i === present + 1);
+  const variants = numbersFrom(0, Math.max(0, generous - present)).map((i) => [
+    ...others,
+    { candidate, step: generous - i },
+  ]);
+  const isValid = (variant: readonly Move[]) => screen.accepts(settingsOf(variant));
+  // A size can be too large, or even where it must be odd. If the two smallest are refused too, the change does not apply.
+  return [...variants.slice(0, 1), ...variants.slice(-2)].some(isValid) ? variants.find(isValid) : undefined;
 }
