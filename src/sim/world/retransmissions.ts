@@ -20,30 +20,48 @@ const PAUSE_MAX: Duration = 60 * SECOND;
 /** The default of `tcp_retries2` in Linux. After these, the message is lost. */
 const RETRANSMISSIONS_MAX = 15;
 
+/** A message that waits to be sent again. */
+interface Segment {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly message: Message;
+  /** That of the sender. */
+  readonly incarnation: number;
+  retransmissions: number;
+}
+
 export class Retransmissions {
-  private readonly counts = new WeakMap<Message, number>();
+  /** The segment that is being sent. A partition drops a message at once, if at all. */
+  private sending: Segment | undefined = undefined;
   private event: number | undefined = undefined;
 
   constructor(private readonly world: RetransmissionPort) {}
 
   dropped(from: NodeId, to: NodeId, message: Message): void {
-    const { kernel, nodes, callers, network } = this.world;
-    const count = this.counts.get(message) ?? 0;
+    const { kernel, nodes, callers } = this.world;
+    const known = this.sending?.message === message ? this.sending : undefined;
+    const count = known?.retransmissions ?? 0;
     const at = kernel.now + Math.min(PAUSE_MAX, PAUSE_FIRST * (1 << count));
-    const isAwaited = () => at < callers.awaitedUntil(from, to, message);
-    if (count === RETRANSMISSIONS_MAX || !isAwaited()) return;
-    this.counts.set(message, count + 1);
-    const sender = nodes[from]!;
-    const { incarnation } = sender;
-    kernel.post(at, this.event ?? this.addEvent(), from, 0, () => {
-      if (sender.mode !== 'down' && sender.incarnation === incarnation && isAwaited())
-        network.send(from, to, message);
-    });
+    if (count === RETRANSMISSIONS_MAX || at >= callers.awaitedUntil(from, to, message)) return;
+    const segment = known ?? { from, to, message, incarnation: nodes[from]!.incarnation, retransmissions: 0 };
+    kernel.post(at, this.event ?? this.addEvent(), from, 0, segment);
+  }
+
+  private send(segment: Segment): void {
+    const { kernel, nodes, callers, network } = this.world;
+    const { from, to, message } = segment;
+    const { mode, incarnation } = nodes[from]!;
+    if (mode === 'down' || incarnation !== segment.incarnation) return;
+    if (kernel.now >= callers.awaitedUntil(from, to, message)) return;
+    segment.retransmissions++;
+    this.sending = segment;
+    network.send(from, to, message);
+    this.sending = undefined;
   }
 
   private addEvent(): number {
     const { kernel } = this.world;
-    this.event = kernel.handler((_from, _, retransmit) => (retransmit as () => void)());
+    this.event = kernel.handler((_from, _, segment) => this.send(segment as Segment));
     kernel.describe(this.event, { describe: () => 'a connection retransmits' });
     return this.event;
   }
