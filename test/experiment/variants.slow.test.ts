@@ -19,7 +19,6 @@ import {
   runVariants,
 } from '../../src/experiment/verdict/variants.js';
 import { openScenario } from '../../src/host/files/scenario-file.js';
-import { SECOND } from '../../src/kernel/time.js';
 import { type LoadedScenario, NO_MODEL_FILES, type ScenarioFile } from '../../src/scenario/source.js';
 import { scenarioWith, service } from '../sim/spans/followed.js';
 import { listOf, runnerOf } from '../support/runner.js';
@@ -132,7 +131,7 @@ describe('the memo', () => {
   test('repeats only the seed that continues an earlier run', async () => {
     const runner = counting(stub);
     const point = pointOf();
-    const earlier = earlierOf({ ...point, evaluator: { runs: [{ seed: '2', endedAt: SECOND }] } });
+    const earlier = earlierOf({ ...point, evaluator: { runs: [{ seed: '2', endedAt: point.scenario.duration }] } });
     await run(point, 3, runner);
     await run({ ...point, scenario: withEarlier(point.scenario, earlier) }, 3, runner);
     expect(runner.jobs.map(({ seed }) => seed)).toEqual(['1', '2', '3', '2']);

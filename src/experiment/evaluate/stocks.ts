@@ -19,7 +19,7 @@ export interface Drift extends Stock {
 export type Stocks = ReturnType<typeof trackStocks>;
 
 /** Every stock rises while it fills from empty, so this share of a run is not examined. */
-const BEGINNING = 1 / 3;
+export const BEGINNING = 1 / 3;
 
 export function trackStocks(scenario: Scenario) {
   const { warmUp, duration, timing } = scenario;

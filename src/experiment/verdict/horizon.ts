@@ -8,6 +8,7 @@
  * Source: Law, Simulation Modeling and Analysis, 5th ed., §9.5.
  */
 
+import { windowStep } from '../../analysis/metrics/windows.js';
 import { isDraining } from '../../analysis/stats/drift.js';
 import { roundUp } from '../../analysis/stats/round-up.js';
 import { sumOf } from '../../kernel/collect.js';
@@ -32,6 +33,7 @@ import { ALLOWANCE, ceilingOf, FLOOR, SEEDS, shareOfFloor } from '../evaluate/bu
 import { operationsOf } from '../evaluate/evaluator.js';
 import { goodputOf } from '../evaluate/goodput.js';
 import { outcomeOf } from '../evaluate/reasons.js';
+import { BEGINNING } from '../evaluate/stocks.js';
 import { CLEAR_FACTOR } from '../evaluate/stopping.js';
 import { mayResize } from '../run/constant-load.js';
 import {
@@ -105,15 +107,31 @@ function warmUpMax(stated: Scenario): Instant {
 
 /** Twice the transient of a short pilot run, because other seeds may take longer. What does not settle is measured. */
 function* warmUpWithin(stated: Scenario, models: Models): Procedure<Instant> {
-  const duration = Math.min(
-    warmUpMax(stated),
-    Math.max(usualLength(stated), GROWTH * (workTimesOf(stated).at(-1) ?? 0)),
-  );
+  const most = warmUpMax(stated);
+  let duration = Math.min(most, Math.max(usualLength(stated), GROWTH * (workTimesOf(stated).at(-1) ?? 0)));
   if (duration < ARRIVAL) return 0;
   const calm = { ...stated, faults: stated.faults.filter(isPermanent), expect: [], observe: [], report: [] };
-  const pilot = yield* trialOf(withTimes(calm, { warmUp: 0, duration }), models, [stated.seed]);
-  const warmUp = 2 * pilot.evaluator.steadiness.stocks.transient();
-  return warmUp < duration && driftsOf(pilot).length === 0 ? warmUp : 0;
+  for (; ; duration = Math.min(most, GROWTH * duration)) {
+    const pilot = yield* trialOf(withTimes(calm, { warmUp: 0, duration }), models, [stated.seed]);
+    if (duration < most && duration < reactionTime(pilot, models)) continue;
+    const warmUp = 2 * pilot.evaluator.steadiness.stocks.transient();
+    return warmUp < duration && driftsOf(pilot).length === 0 ? warmUp : 0;
+  }
+}
+
+/**
+ * How long a pilot run must be to show the reaction to a fault that is there from the start, such as a failover or the
+ * removal of a node by a health check. It is 0 if no failures matter, or if they have outlasted every timer.
+ */
+function reactionTime(pilot: Trial, models: Models): Duration {
+  const { scenario, evaluator } = pilot;
+  if (scenario.faults.length === 0 || (scenario.expect.length > 0 && missesOf(pilot).size === 0)) return 0;
+  const failures = evaluator.steadiness.stocks.all().filter(({ kind }) => kind === 'failures');
+  const windows = Math.max(0, ...failures.map(({ levels }) => 1 + levels.findLastIndex(Boolean)));
+  const hasEnded = failures.every(({ levels }) => levels.length > windows);
+  const failedUntil = hasEnded ? windows * windowStep(scenario.duration) : scenario.duration;
+  const patience = 2 * slowestTimerOf({ scenario, models });
+  return failedUntil >= patience ? 0 : hasEnded ? Math.ceil(failedUntil / BEGINNING) : patience;
 }
 
 function* byPilotRuns(stated: Scenario, models: Models): Procedure<Scenario> {
@@ -196,13 +214,16 @@ function* untilSettled(stated: Scenario, models: Models, isMeasured: boolean): P
   if (!isComplete(first)) return first.scenario;
   const slowest = workTimesOf(stated).findLast((time) => (1 + GROWTH) * time <= reachOf(first)) ?? 0;
   const due = pendingIn(first).map((each) => ('needs_s' in each ? dueAt(each)! : 0));
-  const declared = roundUp(Math.max((1 + GROWTH) * slowest, ...due.filter((at) => at <= reachOf(first))));
+  const ofFile = Math.max((1 + GROWTH) * slowest, ...due.filter((at) => at <= reachOf(first)));
   for (let trial = first; ; ) {
     const { duration } = trial.scenario;
+    const declared = roundUp(Math.max(ofFile, Math.min(reachOf(first), reactionTime(trial, models))));
     const transient = trial.evaluator.steadiness.stocks.transient();
     const isSettled = driftsOf(trial).length === 0 && 2 * transient <= duration;
     if (isSettled && duration >= declared) {
-      const warmUp = Math.max(first.scenario.warmUp, roundUp(Math.max(transient, slowest)));
+      // Other seeds may take longer to react to a fault.
+      const settledAt = stated.faults.length > 0 ? 2 * transient : transient;
+      const warmUp = Math.max(first.scenario.warmUp, roundUp(Math.max(settledAt, slowest)));
       const wanted = Math.max(
         GROWTH * slowest,
         isMeasured ? sampleLength(trial, reachOf(first, FLOOR.seeds) - warmUp) : 0,
@@ -225,8 +246,8 @@ function* untilSettled(stated: Scenario, models: Models, isMeasured: boolean): P
     if (!isComplete(longer)) return trial.scenario;
     const lasts = (state: (each: Trial) => boolean) => state(trial) && state(longer) && !isImproving(longer);
     if (lasts(isOverloaded)) return continuing(longer, trial.scenario);
-    if (lasts(isFarOff) && driftsOf(longer).length === 0 && missesOf(longer).size >= missesOf(trial).size)
-      return longer.scenario;
+    const isSteady = driftsOf(longer).length === 0 && reactionTime(longer, models) === 0;
+    if (lasts(isFarOff) && isSteady && missesOf(longer).size >= missesOf(trial).size) return longer.scenario;
     trial = longer;
   }
 }

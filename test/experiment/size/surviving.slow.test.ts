@@ -1,4 +1,4 @@
-/** The warnings of a search in which no value survives the fault. */
+/** Searches with a fault that lasts for the whole run. */
 import { expect, test } from 'vitest';
 import { sizingResult } from '../../../src/analysis/results/sweep.js';
 import { designs } from '../../support/designs.js';
@@ -32,4 +32,22 @@ test('the groups that a zone takes with it are named, and nothing else is blamed
   expect(notesOf('--surviving', 'zone(eu-a)', '--slo', 'availability(users) > 90%')).toEqual([
     expect.stringMatching(/^The fault stops the only node of cache and 2 of the 3 nodes of db$/),
   ]);
+});
+
+const BUSY = `
+nodes:
+  lb: { model: load-balancer, params: { upstream: api } }
+  api: { model: service, count: 4, params: { cores: 4, operations: [ compute exponential(1ms) ] } }
+clients:
+  users: { target: lb, arrivals: poisson(6000/s) }
+expect: [ availability(users) > 99.9% ]
+`;
+
+test.each([
+  ['passes once the health check has removed the node', '', 3],
+  ['passes within a stated duration too', 'duration: 30s', 3],
+  ['fails if the warm-up is stated to end before that', 'duration: 30s\nwarmUp: 0s', undefined],
+])('a busy system with a lost node %s', (_, times, count) => {
+  const args = ['--vary', 'nodes.api.count=3..4', '--surviving', 'crash(api/1)', '--runs', '3'];
+  expect(sizingResult.parse(runCommand('size', BUSY + times, ...args).json).answer?.number).toBe(count);
 });
