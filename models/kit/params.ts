@@ -186,14 +186,7 @@ export const serverParams = (threads: number | 'unlimited' = 'unlimited') =>
       queueLimit: shared.queueLimit('unlimited', 'Requests that arrive at a full queue are rejected'),
     },
     {
-      threads: [
-        change.limit('threads'),
-        change.less('collapse', {
-          start: 50,
-          with: { queueLimit: 20 },
-          givesUp: 'requests that find the queue full',
-        }),
-      ],
+      threads: [change.limit('threads'), { ...SHORTER_QUEUE, start: 50, with: { queueLimit: 20 } }],
       queueLimit: QUEUE_LIMIT_CHANGES,
     },
   );

@@ -4,7 +4,7 @@ import { defineFamily } from '../../src/plugin.js';
 import { serviceLowering } from './compiled/service.js';
 import { atLeastOncePerPeriod, atMostOncePerPeriod } from './plugin/per-period.js';
 import { products } from './plugin/products.js';
-import { admissionControl } from './plugin/proposals.js';
+import { admissionControl, urgentFirst } from './plugin/proposals.js';
 import { scheduleGuarantees } from './plugin/safeguards.js';
 import { scheduledRuns } from './plugin/scheduled-runs.js';
 import { scheduledRunsChart } from './plugin/scheduled-runs-chart.js';
@@ -16,7 +16,7 @@ export const services = defineFamily({
   lowerings: [serviceLowering],
   expectations: [atMostOncePerPeriod, atLeastOncePerPeriod],
   observers: [scheduledRuns],
-  proposals: [admissionControl],
+  proposals: [admissionControl, urgentFirst],
   safeguards: [scheduleGuarantees],
   charts: [scheduledRunsChart],
   products,

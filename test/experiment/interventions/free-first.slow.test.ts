@@ -22,6 +22,19 @@ expect: [ max(users) < 400ms ]`;
   expect(remedyPaths(await advised(text))).toEqual([['nodes.db.params.migration.alter.lockTimeout']]);
 });
 
+test('a queue limit that passes narrowly comes before nodes that pass clearly', async () => {
+  const report = await advised(`
+duration: 50s
+warmUp: 5s
+continue: false
+nodes:
+  api: { model: service, params: { cores: 2, threads: 4, operations: [ compute exponential(10ms) ] } }
+clients:
+  users: { target: api, arrivals: "spike(120/s, 300/s, at=10s, for=30s)", timeout: 1s }
+expect: [ availability(users) > 58% in every 10s ]`);
+  expect(remedyPaths(report)[0]).toEqual(['nodes.api.params.queueLimit']);
+});
+
 test('a reconnection storm gets a backoff before more threads', async () => {
   const report = await advised(`
 duration: 120s

@@ -34,6 +34,28 @@ test.each([
   expect(await kindsFor(nodes, setting)).toContain(kind);
 });
 
+test('a service without a limit on its threads is offered one against retries', async () => {
+  const unlimited = services('timeout: 500ms, attempts: 3').replace('threads: 50', 'cores: 4');
+  const setting = 'nodes.b.params.threads=25,nodes.b.params.queueLimit=20';
+  expect(await kindsFor(unlimited, setting)).toContain('retries');
+});
+
+test.each([
+  ['p99(app.page) < 1s', ['[page]']],
+  ['p99(app) < 1s', []],
+  ['availability(app.page) > 99%', []],
+])('for %s, the priorities to try are %j', async (bound, priorities) => {
+  const source = sourceOfText(`
+nodes: { a: { model: service, params: { threads: 4 } } }
+clients: { app: { target: a, arrivals: poisson(10/s), operations: { page: 90%, export: 10% } } }
+expect: [ ${bound} ]`);
+  await source.load();
+  const settings = candidatesOf({ source, settings: [] }).flatMap(({ steps }) => steps[0]!.settings);
+  expect(settings.flatMap(({ path, value }) => (path.endsWith('.priorities') ? value : []))).toEqual(
+    priorities,
+  );
+});
+
 test('a change with ifStated leaves the default alone', async () => {
   const setting = 'nodes.a.params.heartbeat=10ms';
   expect(await kindsFor(store('consensus/raft', ''), setting)).toEqual([]);

@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import type { Candidate } from '../../../src/experiment/explain/interventions/candidate.js';
 import type { Score } from '../../../src/experiment/explain/interventions/score.js';
-import { createSearch, settingsOf } from '../../../src/experiment/explain/interventions/search.js';
+import { createSearch, extended, settingsOf } from '../../../src/experiment/explain/interventions/search.js';
+import type { Setting } from '../../../src/scenario/settings.js';
 import { scenarioOf } from '../collapse/designs.js';
 
 const limitOf = (resource: string, factors: readonly number[]): Candidate => ({
@@ -29,4 +30,16 @@ test('limits that are raised together may have different numbers of sizes', asyn
   );
   const [together] = (await search.advance({ priorityMin: 0 }))!;
   expect(settingsOf(together!.moves).map(({ value }) => value)).toEqual(['2', '4']);
+});
+
+test.each([
+  ['the largest valid size', (size: number) => size % 2 === 1 && size < 7, ['5'], 8],
+  ['nothing, after three tries,', () => false, undefined, 3],
+])('a change gets %s up to the generous one', (_, isValid, sizes, triesMax) => {
+  const tried = new Set<string>();
+  const accepts = ([setting]: readonly Setting[]) =>
+    tried.add(setting!.value) && isValid(Number(setting!.value));
+  const moves = extended([], limitOf('nodes', [2, 3, 4, 5, 6, 7, 8, 9]), { accepts }, 8);
+  expect(moves && settingsOf(moves).map(({ value }) => value)).toEqual(sizes);
+  expect(tried.size).toBeLessThanOrEqual(triesMax);
 });

@@ -233,8 +233,8 @@ async function nextPassing(
   onPass: Hooks['passed'],
 ): Promise<readonly Attempt[]> {
   const passed: Attempt[] = [];
-  // A design may be close to its bound for other reasons. A narrow pass then counts if the change did most of the work.
-  const isConvincing = (each: Attempt) => isClear(each) || gainOf(each, trials.base) >= 0.5;
+  // A design may be close to its bound for other reasons. A narrow pass then counts if it is more than halfway to a clear one.
+  const isConvincing = (each: Attempt) => isClear(each) || each.tightness <= (1 + trials.base.tightness) / 2;
   const take = async (found: readonly Attempt[]) => {
     for (const attempt of found.filter(({ isMet }) => isMet))
       passed.push(...(await shrunkPasses(attempt, search, onPass)));
