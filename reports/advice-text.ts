@@ -117,7 +117,7 @@ export function metricChangeText(
   const format = formatterOf({ unit });
   const now = withLowerBound(format(after), { isLowerBound: isAfterLowerBound });
   // These are not the runs of the answer, so the value without the change can differ from the one stated there.
-  const basis = runs === undefined ? '' : ` (in a separate test of ${formatCount(runs, 'run')} each)`;
+  const basis = runs === undefined ? '' : ` (in a separate test of ${formatCount(runs, 'run')})`;
   if (before === null) return `${name} is then ${now}${(missing && INSTEAD[missing]) ?? ''}`;
   const old = withLowerBound(format(before), { isLowerBound: isBeforeLowerBound });
   // The direction is unknown if the smaller value is only a lower bound.

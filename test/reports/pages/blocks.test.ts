@@ -90,7 +90,7 @@ expect: [ p50(users) < 10ms ]`;
   const advice = [{ set: {}, label: 'change it', verdict: 'pass', metric, givesUp: [], seeds: [] } as const];
   const diagnosis = { causes: [], tried: [], runs: 1, complete: true };
   const text = summary({ ...report, result: { ...report.result, advice, diagnosis } }, SCREEN);
-  expect(text).toContain('falls from 30.0 ms to 5.00 ms (in a separate test of 3 runs each)');
+  expect(text).toContain('falls from 30.0 ms to 5.00 ms (in a separate test of 3 runs)');
 });
 
 test('the table of phases has a row for each bound, also for that of a region', async () => {

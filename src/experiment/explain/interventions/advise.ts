@@ -307,6 +307,14 @@ function runsWanted(evaluator: Evaluator, hasLarger: boolean, setup: Setup): num
   return Math.max(Math.ceil(min * rarityOf(result)), Math.min(evaluator.wanted, most));
 }
 
+/** Doubles the runs of the unchanged design until they show its failure. Failing runs are often the slowest. */
+function untilFailed(evaluator: Evaluator): number {
+  const { length } = evaluator.runs;
+  if (length < 2) return 2;
+  const hasFailed = evaluator.expectations().some(({ verdict }) => verdict === 'fail');
+  return hasFailed && evaluator.wanted <= length ? length : 2 * length;
+}
+
 /** Whether an expectation was inconclusive without the change too, and not because of an overload. */
 const wasOpen = ({ text }: ExpectationResult, result: Result): boolean =>
   result.expectations.some(
@@ -325,15 +333,16 @@ async function testFresh(
   const seeds = freshSeeds(Math.max(CONFIRMATION_RUNS.max, affordableRuns(setup)));
   const wanted = (evaluator: Evaluator) => runsWanted(evaluator, hasLarger, setup);
   const [after] = await bench.observe([changes], seeds, wanted);
-  // The new seeds may be easier or harder, so they are also run without the change.
-  const [before] = after ? await bench.observe([[]], after.seeds) : [];
-  if (after === undefined || before === undefined) return undefined;
+  if (after === undefined) return undefined;
+  // The new seeds may be easier or harder, so they are also run without the change. Only a harm needs all of them.
+  const mayHarm = losesTooMany(screen.base.observation, after, clues.isOfSafety);
+  const [before] = await bench.observe([[]], after.seeds, mayHarm ? undefined : untilFailed);
+  if (before === undefined) return undefined;
   const seen = { before, after, verdict: after.verdict };
   if (after.verdict === 'fail' || clues.failed.some((i) => isClose(after.expectations[i]!)))
     return { ...seen, ...objectionTo({ ...after, followUp: {} }, result) };
   if (isNeedless(before, after, clues)) return { ...seen, shortfall: 'needless' };
-  if ([screen.base.observation, before].every((each) => losesTooMany(each, after, clues.isOfSafety)))
-    return { ...seen, shortfall: 'harms' };
+  if (mayHarm && losesTooMany(before, after, clues.isOfSafety)) return { ...seen, shortfall: 'harms' };
   const decision = await bench.decide(changes, seeds, wanted);
   return decision && { ...seen, verdict: decision.verdict, ...objectionTo(decision, result) };
 }
