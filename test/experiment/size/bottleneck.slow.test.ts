@@ -114,3 +114,18 @@ test.each([
   const rest = `regions: { us: { zones: [ a, b ] } }\nnetwork: { zoneBandwidth: ${link} }`;
   expect(named(limit(design(nodes, 'mean(users) < 30ms', rest)))).toEqual([subject]);
 });
+
+test('a backlog that violates its bound only later shows its bottleneck without the longer runs', () => {
+  const text = `
+duration: 60s
+nodes:
+  jobs: { model: queue, params: { consumers: worker, prefetch: 4 } }
+  worker: { model: service, params: { threads: 1, operations: [ wait 99ms ] } }
+clients:
+  users: { target: jobs, operations: { publish: 100% }, arrivals: constant(9.3/s) }
+expect: [ lag(jobs) < 3s ]`;
+  const found = limitResult.parse(runCommand('limit', text, '--runs', '3').json);
+  const failing = found.variants.find((each) => each.text === found.relief!.at)!;
+  expect(failing.followUp!.heldUntil_s).toBeGreaterThan(60);
+  expect([named(found), found.relief!.metric]).toEqual([['the threads of worker'], undefined]);
+});

@@ -3,7 +3,6 @@
 import { isOfSafety } from '../../../analysis/results/reason-kinds.js';
 import { isViolated } from '../../../analysis/results/subject.js';
 import type { SizingResult } from '../../../analysis/results/sweep.js';
-import { greatest } from '../../../kernel/collect.js';
 import { firstFew } from '../../../kernel/text.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { createBench } from '../../explain/interventions/bench.js';
@@ -11,7 +10,10 @@ import { confirmBottleneck } from '../../explain/interventions/bottleneck.js';
 import { addsCapacity, type Candidate } from '../../explain/interventions/candidate.js';
 import { candidatesOf } from '../../explain/interventions/candidates.js';
 import type { Runner } from '../../run/runs.js';
+import { GROWTH, isGrowing } from '../../verdict/needs.js';
+import { costOf } from '../../verdict/trials.js';
 import type { SizeEvaluation } from './evaluate.js';
+import { PRECISION } from './find.js';
 import type { TestedValue } from './outcome.js';
 import type { Sized, Sizing } from './run.js';
 import { isLoad } from './slo.js';
@@ -27,8 +29,11 @@ export async function bottleneckOf(
   const failing = nearestFailure(sized);
   const hasPass = sized.tried.some(({ evaluation }) => evaluation.verdict === 'pass');
   if (!request.advice || !failing || runner.stopped || (hasPass && !isLoad(axis.parameter.path))) return {};
-  const { number, evaluation, times } = failing;
-  const texts = violatedTexts(evaluation);
+  const { number, evaluation, followUp } = failing;
+  // A backlog grows long before it violates a bound, so shorter runs show what relieves it.
+  const isOfBacklog = followUp?.heldUntil_s !== undefined && isGrowing(evaluation.trial);
+  const times = isOfBacklog ? [] : failing.times;
+  const texts = isOfBacklog ? [] : violatedTexts(evaluation);
   const settings = [
     ...fixed,
     ...axis.settingsAt(number),
@@ -67,20 +72,27 @@ export async function bottleneckOf(
   return found ? { ...found, relief: { ...found.relief, at: axis.describe(number).text } } : {};
 }
 
-/** The first value beyond the answer that fails or, without an answer, the most favourable one. */
+/**
+ * The first value beyond the answer that fails or, without an answer, the most favourable one. Runs are longest right at
+ * saturation, so a value just beyond it takes its place if its runs are much cheaper.
+ */
 function nearestFailure({ tried, chosen, result }: Sized): TestedValue | undefined {
   const ease = ({ number }: TestedValue) => (result.goal === 'smallest' ? number : -number);
   const beyond = tried.filter((each) => chosen === undefined || ease(each) < ease(chosen));
-  return greatest(
-    beyond.filter(({ evaluation }) => evaluation.verdict === 'fail'),
-    ease,
-  );
+  const failures = beyond
+    .filter(({ evaluation }) => evaluation.verdict === 'fail')
+    .sort((a, b) => ease(b) - ease(a));
+  const [first] = failures;
+  const isSubstitute = ({ number, evaluation }: TestedValue) =>
+    Math.abs(number / first!.number - 1) <= 2 * PRECISION &&
+    GROWTH * costOf(evaluation.trial) < costOf(first!.evaluation.trial);
+  return failures.find(isSubstitute) ?? first;
 }
 
 /** The failed expectations, without the bounds that fail only because a backlog grows. */
-const violatedTexts = ({ reasons, bounds, isGrowing }: SizeEvaluation): readonly string[] =>
+const violatedTexts = ({ reasons, bounds, isGrowing: grows }: SizeEvaluation): readonly string[] =>
   [
-    ...bounds.filter(({ metric }) => !isGrowing || metric.value === null || isViolated(metric)),
+    ...bounds.filter(({ metric }) => !grows || metric.value === null || isViolated(metric)),
     ...reasons.flatMap((each) => (each.kind === 'expectation' && isOfSafety(each) ? each.expectation : [])),
   ].flatMap(({ text, verdict }) => (verdict === 'fail' ? text : []));
 
