@@ -30,7 +30,7 @@ export function stabilityFinding(result: LimitResult): string | undefined {
   if (collapse !== undefined) return `${at} it is vulnerable: it stays down after ${triggerText(collapse)}`;
   const open = stability.trials.filter(({ outcome }) => outcome === 'unknown');
   const survived = stability.trials.filter((each) => !open.includes(each));
-  const undecided = `recovery from ${triggersText(open, 'or')} is not shown`;
+  const undecided = `the tests cannot tell whether it recovers from ${triggersText(open, 'or')}`;
   if (survived.length === 0) return `${at}, ${undecided}`;
   return `${at} it recovers from ${triggersText(survived, 'and')}${slowRecoveryText(survived)}${open.length > 0 ? `; ${undecided}` : ''}`;
 }
@@ -112,7 +112,7 @@ export function marginText(result: LimitResult): string | undefined {
   const open = [...new Set(margin.map((each) => triggerText({ ...each, size_s: null })))].filter(
     (name) => !names.has(name),
   );
-  if (open.length > 0) return `${at} recovery from ${listed(open, 3, 'or')} is not shown`;
+  if (open.length > 0) return `${at} the tests cannot tell whether it recovers from ${listed(open, 3, 'or')}`;
   if (result.stability!.untested > 0) return `${at} not every trigger was tested`;
   const sizes = survived.flatMap(({ survived_s }) => survived_s || []);
   return `${at} no trigger${sizes.length > 0 ? ` of up to ${roughTime(Math.min(...sizes))}` : ''} led to a collapse`;

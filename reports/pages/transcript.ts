@@ -94,7 +94,7 @@ function additionOf(block: Block, due: readonly Block[], printed: readonly Block
       return undefined;
     case 'answer': {
       const text = block.brief === undefined && unsaid(block.text, blocksOf(printed, 'answer'));
-      return text ? { kind: 'remark', role: 'finding', label: 'Answer', text } : undefined;
+      return text ? { kind: 'remark', role: 'finding', label: 'Also', text } : undefined;
     }
     case 'check':
       return blocksOf(printed, 'check').some((each) => isSame(each, block)) ? undefined : block;

@@ -52,7 +52,9 @@ describe('limit', () => {
     expect(runCommand('run', saved(high!.replay!), '--no-advice').status).toBe(1);
     // An interrupt leaves the lower loads out.
     const partial = { ...result, load: { ...result.load!, stated: 1 } };
-    expect(marginText(partial)).toMatch(/^At 1\/s, the load in the file, recovery from .* is not shown$/);
+    expect(marginText(partial)).toMatch(
+      /^At 1\/s, the load in the file, the tests cannot tell whether it recovers from /,
+    );
     const { files } = await renderLimit(result);
     for (const region of ['stable', 'vulnerable', 'overloaded'])
       expect(files.get('charts/margin.svg')).toContain(`>${region}<`);

@@ -252,16 +252,15 @@ function describe(
   const { unit, bound, namesKey, isMaximum } = boundedBy(expectation)!;
   const { format } = UNITS[unit];
   const isLowerBound = bySeed.some(({ evaluation }) => evaluation.isLowerBound);
-  const average =
-    withLowerBound(formatBeside(value, bound, format), { isLowerBound }) +
-    spreadText(value, interval, unit === 'ratio' ? SHARES : NOT_NEGATIVE, format);
+  const average = withLowerBound(formatBeside(value, bound, format), { isLowerBound });
+  const spread = spreadText(value, interval, unit === 'ratio' ? SHARES : NOT_NEGATIVE, format);
   const example =
     namesKey || expectation.kind === 'worst-key'
       ? `; seed ${typical.seed}: ${observed}`
       : window && violating > 0
         ? `, typically ${window.when}`
         : '';
-  return `${average} ${isMaximum ? IN_MOST_RUNS : `(mean of ${runs})`}${example}${often}${lengthenedNote(typical)}`;
+  return `${average}${isMaximum ? ` ${IN_MOST_RUNS}${spread}` : `${spread} (mean of ${runs})`}${example}${often}${lengthenedNote(typical)}`;
 }
 
 const lengthenedNote = ({ evaluation: { verdict, worst: window } }: SeedEvaluation): string =>
