@@ -131,7 +131,10 @@ describe('the memo', () => {
   test('repeats only the seed that continues an earlier run', async () => {
     const runner = counting(stub);
     const point = pointOf();
-    const earlier = earlierOf({ ...point, evaluator: { runs: [{ seed: '2', endedAt: point.scenario.duration }] } });
+    const earlier = earlierOf({
+      ...point,
+      evaluator: { runs: [{ seed: '2', endedAt: point.scenario.duration }] },
+    });
     await run(point, 3, runner);
     await run({ ...point, scenario: withEarlier(point.scenario, earlier) }, 3, runner);
     expect(runner.jobs.map(({ seed }) => seed)).toEqual(['1', '2', '3', '2']);
