@@ -22,7 +22,7 @@ export function reasonText(reason: Reason): string {
     case 'growing backlog':
       return growingReasonText(reason);
     case 'drift':
-      return driftText(reason);
+      return `${driftText(reason)}. To follow it further, use --set effort=4 or more`;
     case 'leak':
       return `${leakText(reason)}, which is after the end of the run. To see the effect, use --set duration=${Math.ceil(LEAK_MARGIN * reason.exhausted_s!)}s`;
     case 'crash loop':

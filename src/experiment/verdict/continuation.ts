@@ -148,7 +148,7 @@ export function laterPeriod(scenario: Scenario, end: Instant): Scenario {
       (each.kind === 'erasure' || !hasEnded(groupOf(each))) &&
       !(each.kind === 'cost' && isBilledInCycles(scenario)),
   );
-  const times = { warmUp: Math.max(scenario.warmUp, end - laterLength(scenario)), duration: end };
+  const times = { warmUp: Math.max(scenario.warmUp, end - laterLength(scenario, end)), duration: end };
   return checking(
     withTimes(scenario, times, {
       isLater: true,
@@ -163,12 +163,12 @@ export function laterPeriod(scenario: Scenario, end: Instant): Scenario {
 const isBilledInCycles = (scenario: Scenario): boolean =>
   schedulesOf(scenario).length + dailyIn(scenario.clients).length > 0;
 
-const repeatingIn = (scenario: Scenario) =>
-  schedulesOf(scenario).filter(({ period }) => period <= scenario.duration - scenario.warmUp);
+const repeatingIn = (scenario: Scenario, end = scenario.duration) =>
+  schedulesOf(scenario).filter(({ period }) => period <= end - scenario.warmUp);
 
-/** The measured length, rounded up to whole periods of the slowest schedule that fits into it. */
-function laterLength(scenario: Scenario): Duration {
-  const period = Math.max(1, ...repeatingIn(scenario).map((job) => job.period));
+/** The measured length, rounded up to whole periods of the slowest schedule that fits between the warm-up and `end`. */
+function laterLength(scenario: Scenario, end?: Instant): Duration {
+  const period = Math.max(1, ...repeatingIn(scenario, end).map((job) => job.period));
   return Math.ceil((scenario.duration - scenario.warmUp) / period) * period;
 }
 
@@ -186,7 +186,7 @@ function needsAfter(
   // Equal periods begin at the same point of a cycle.
   const aligned = (end: number) =>
     cycle === 0 ? end : scenario.duration + Math.ceil((end - scenario.duration) / cycle) * cycle;
-  const around = (at: Instant) =>
+  const around = (at: number) =>
     aligned(Math.max(duration + Math.ceil(LEAD * length), at + length - roundUp(Math.ceil(LEAD * length))));
   // The lengths at which a drift is known are not overshot.
   const factor =
@@ -222,8 +222,12 @@ function needsAfter(
       (name): Need => ({ end: longer, subject: { kind: 'overload', name } }),
     ),
   ];
+  // Work that the file describes is more than a timer, whose expiry may do nothing.
+  const jobs = schedulesOf(scenario).filter(({ period }) => period > duration);
+  const filledAt = roundUp(Math.ceil(Math.min(...driftsOf(last).map(({ reachedAt }) => reachedAt))));
   return [
-    ...(isDrifting ? [{ end: longer }] : []),
+    ...(isDrifting ? [{ end: longer > reach && filledAt < reach ? around(filledAt) : longer }] : []),
+    ...(scenario.expect.length > 0 ? jobs : []).map(({ period }) => ({ end: around(period) })),
     // The effect of a change may be over before the end of a longer run.
     ...(isUnusual && (!isDrifting || changesOf(scenario).length > 0) ? [{ end: next }] : []),
     ...pending.map((each) => ({

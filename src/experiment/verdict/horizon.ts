@@ -126,6 +126,8 @@ function* warmUpWithin(stated: Scenario, models: Models): Procedure<Instant> {
 function reactionTime(pilot: Trial, models: Models): Duration {
   const { scenario, evaluator } = pilot;
   if (scenario.faults.length === 0 || (scenario.expect.length > 0 && missesOf(pilot).size === 0)) return 0;
+  // An overload explains the failures, and its runs are the slowest.
+  if (driftsOf(pilot).some(({ kind }) => kind === 'queue')) return 0;
   const failures = evaluator.steadiness.stocks.all().filter(({ kind }) => kind === 'failures');
   const windows = Math.max(0, ...failures.map(({ levels }) => 1 + levels.findLastIndex(Boolean)));
   const hasEnded = failures.every(({ levels }) => levels.length > windows);

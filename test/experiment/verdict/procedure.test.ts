@@ -192,6 +192,16 @@ describe('a stock', () => {
     });
   });
 
+  test('is followed to its limit if that is within the ceiling, although twice the time is not', () => {
+    const late: System = {
+      eventsPerSecond: 25_000,
+      use: (second) => Math.min(1000, second),
+      value: ({ to }) => (to > 1000 ? 900 : 50),
+    };
+    expect(verdictOf(late).verdict).toBe('fail');
+    expect(verdictOf(late, { effort: '0.9' }).verdict).toBe('inconclusive');
+  });
+
   test('that creeps like a high-water mark is not followed', () => {
     expect(verdictOf({ use: (second) => 100 + 20 * Math.log(second) }).followUp).toEqual({});
   });
@@ -226,6 +236,17 @@ describe('without a duration, a run', () => {
     expect(verdictOf({}, { ...open, 'nodes.api.params.operations': '[wait 100s]' })).toMatchObject({
       from: 100,
       to: 500,
+    });
+  });
+
+  test('follows one seed through a whole period of a job that is too rare for all, as far as the ceiling allows', () => {
+    const job = { ...open, 'nodes.api.params.schedule': '{ reindex: 15min }' };
+    const system: System = { eventsPerSecond: 25_000, value: ({ to }) => (to > 900 ? 900 : 50) };
+    const { verdict, from, to } = verdictOf(system, job);
+    expect([verdict, to - from]).toEqual(['fail', 900]);
+    expect(verdictOf(system, { ...job, effort: '0.5' })).toMatchObject({
+      verdict: 'pass',
+      followUp: { notReached: [{ kind: 'timer', at_s: 900 }] },
     });
   });
 
