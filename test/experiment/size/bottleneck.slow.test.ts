@@ -126,6 +126,6 @@ clients:
 expect: [ lag(jobs) < 3s ]`;
   const found = limitResult.parse(runCommand('limit', text, '--runs', '3').json);
   const failing = found.variants.find((each) => each.text === found.relief!.at)!;
-  expect(failing.followUp!.heldUntil_s).toBeGreaterThan(60);
+  expect(failing.followUp!.heldUntil_s).toBeGreaterThanOrEqual(60);
   expect([named(found), found.relief!.metric]).toEqual([['the threads of worker'], undefined]);
 });

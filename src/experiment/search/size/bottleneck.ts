@@ -9,6 +9,7 @@ import { createBench } from '../../explain/interventions/bench.js';
 import { confirmBottleneck } from '../../explain/interventions/bottleneck.js';
 import { addsCapacity, type Candidate } from '../../explain/interventions/candidate.js';
 import { candidatesOf } from '../../explain/interventions/candidates.js';
+import { mayResize } from '../../run/constant-load.js';
 import type { Runner } from '../../run/runs.js';
 import { GROWTH, isGrowing } from '../../verdict/needs.js';
 import { costOf } from '../../verdict/trials.js';
@@ -30,8 +31,11 @@ export async function bottleneckOf(
   const hasPass = sized.tried.some(({ evaluation }) => evaluation.verdict === 'pass');
   if (!request.advice || !failing || runner.stopped || (hasPass && !isLoad(axis.parameter.path))) return {};
   const { number, evaluation, followUp } = failing;
-  // A backlog grows long before it violates a bound, so shorter runs show what relieves it.
-  const isOfBacklog = followUp?.heldUntil_s !== undefined && isGrowing(evaluation.trial);
+  const { scenario: timed } = evaluation.trial;
+  // The bounds of an overload may fail only much later, or because its runs have ended before the rest has settled.
+  const isUnsettled =
+    timed.warmUp < (sized.chosen?.evaluation.trial.scenario.warmUp ?? 0) && mayResize(timed);
+  const isOfBacklog = isGrowing(evaluation.trial) && (followUp?.heldUntil_s !== undefined || isUnsettled);
   const times = isOfBacklog ? [] : failing.times;
   const texts = isOfBacklog ? [] : violatedTexts(evaluation);
   const settings = [
@@ -41,7 +45,6 @@ export async function bottleneckOf(
     // Other expectations, such as a recovery, may be invalid without the faults.
     ...(hasPass || texts.length === 0 ? [] : [{ path: 'expect', value: JSON.stringify(texts) }]),
   ];
-  const { scenario: timed } = evaluation.trial;
   const shown = hasPass && times.length === 0 && timed.timing?.isChosen ? timed : undefined;
   const bench = createBench({ source, settings }, 'confirming the bottleneck', runner, shown);
   const { scenario } = bench.load([]) ?? {};

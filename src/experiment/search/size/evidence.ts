@@ -108,13 +108,31 @@ export async function* evidenceFor(
     } else if (isLast ? isProvisional(tested) : !isEarly && !Number.isNaN(tested.probe.excess))
       if (!isMisled || runs <= SEEDS.min) yield tested;
     if (isLast) {
-      const decided = await decideValue(tested, options, { sampleWork });
+      const decided =
+        (await asOverload(tested, options, sampleWork)) ??
+        (await decideValue(tested, options, { sampleWork }));
       if (decided !== undefined) yield decided;
       return;
     }
     earlier.set(runs, tested.probe.excess);
     wanted = Math.min(most, runs < SEEDS.min ? needed : isDecided ? usual : Math.max(FLOOR.seeds, 2 * runs));
   }
+}
+
+/**
+ * If a backlog grows in the runs of a value, a later miss of one seed is enough for its failure. Fresh seeds would only
+ * confirm the time of the miss, and a slight overload takes very long to get there.
+ */
+async function asOverload(
+  tested: TestedValue,
+  options: EvidenceOptions,
+  sampleWork: number | undefined,
+): Promise<TestedValue | undefined> {
+  if (!tested.evaluation.isGrowing || tested.probe.side !== 'fail') return undefined;
+  const scouted = await decideValue(tested, options, { isScouting: true, sampleWork });
+  return scouted?.evaluation.verdict === 'fail'
+    ? { ...scouted, probe: { ...scouted.probe, side: 'fail', isFinal: true } }
+    : undefined;
 }
 
 /** Returns a function that brings the runs of a scenario up to a number. It returns `undefined` if it is interrupted. */

@@ -11,8 +11,9 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import type { Models } from '../../../scenario/source.js';
 import { isListener } from '../../../sim/workload/client-group.js';
 import { usedBy } from '../../explain/interventions/score.js';
-import { changeOf } from '../../run/constant-load.js';
+import { changeOf, hasConstantLoad, mayResize } from '../../run/constant-load.js';
 import { relevantResources } from '../../run/key-classes.js';
+import { loadOf } from '../../run/load.js';
 import type { Axis } from './axis.js';
 import type { TestedValue } from './outcome.js';
 
@@ -62,19 +63,29 @@ export async function estimatedStart(
     changeOf({ ...scenario, faults: [] }) ||
     scenario.clients.some((each) => each.maxOperations < Infinity && !isListener(each));
   if (isBurst) return undefined;
-  const { estimate } = await import('../../predict/estimate/estimate.js');
-  const utilisationAt = (number: number) =>
-    Math.max(
-      0,
-      ...estimate(scenarioAt(number), models, { utilisation: 1, nodeAvailability: 1 }).resources.map(
-        (each) => each.utilisation,
-      ),
-    );
-
-  const excess = utilisationAt(first) / START.utilisation;
+  const utilisationAt = (number: number) => estimatedUtilisation(scenarioAt(number), models);
+  const excess = (await utilisationAt(first)) / START.utilisation;
   const exact = goal === 'smallest' ? first * excess : first / excess;
   const value = whole ? Math.ceil(exact) : Number(exact.toPrecision(2));
-  return excess > HOPELESS && value > from && value < to && utilisationAt(value) < 1
+  return excess > HOPELESS && value > from && value < to && (await utilisationAt(value)) < 1
     ? { value, stride: START.stride }
     : undefined;
+}
+
+/** Runs show the utilisation of a group at its present size, whereas the estimate knows its largest. */
+export async function saturationWhenResized(
+  { path, unit }: Axis['parameter'],
+  scenario: Scenario,
+  models: Models,
+): Promise<number | undefined> {
+  if (path !== 'load' || unit !== '1/s' || !mayResize(scenario) || !hasConstantLoad(scenario))
+    return undefined;
+  const utilisation = await estimatedUtilisation(scenario, models);
+  return utilisation > 0 ? loadOf(scenario)!.stated / utilisation : undefined;
+}
+
+async function estimatedUtilisation(scenario: Scenario, models: Models): Promise<number> {
+  const { estimate } = await import('../../predict/estimate/estimate.js');
+  const { resources } = estimate(scenario, models, { utilisation: 1, nodeAvailability: 1 });
+  return Math.max(0, ...resources.map((each) => each.utilisation));
 }

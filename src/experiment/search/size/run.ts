@@ -28,7 +28,7 @@ import { collectFinished } from '../../verdict/variants.js';
 import { withPeriod, withVariedFaultsPinned } from '../variant-verdict.js';
 import type { Axis } from './axis.js';
 import { findSize, PRECISION, type SizingOptions } from './find.js';
-import { estimatedStart, saturationOf } from './guide.js';
+import { estimatedStart, saturationOf, saturationWhenResized } from './guide.js';
 import type { SizingOutcome, TestedValue } from './outcome.js';
 import { isLoad } from './slo.js';
 import { requireHardware } from './unstated-hardware.js';
@@ -98,6 +98,9 @@ export async function runSizing(
   const { parameter, describe } = axis;
   const nameOf = (number: number) => `${parameter.path}=${describe(number).text}`;
   const { run, decide, end } = createValueRuns(file, base, nameOf, runner);
+  const estimated = await saturationWhenResized(parameter, base.scenario, base.models).catch(
+    ifMistake(undefined),
+  );
   const options: SizingOptions = {
     isEndless,
     hasStatedRuns: request.runs !== undefined,
@@ -113,7 +116,7 @@ export async function runSizing(
       ]),
     run,
     decide,
-    saturationOf: (value) => saturationOf(parameter, value.evaluation.trial.scenario, value),
+    saturationOf: (value) => estimated ?? saturationOf(parameter, value.evaluation.trial.scenario, value),
     loadsOf: (at) => theoryOf(at, base.models, []).loads,
     describe,
     onPass: ({ number, evaluation }) => isFollowUp || requireHardware(file, nameOf(number), evaluation),
