@@ -116,7 +116,8 @@ function holdsText({ axis, variants, main }: SweepView): string {
   const all = counted(places.length, noun);
   const every = holding === 2 ? `both ${noun}s` : `all ${all}`;
   const share = holding === places.length && holding > 1 ? every : `${holding} of ${all}`;
-  return `${main.expectation!.text} holds ${preposition} ${share}`;
+  const cutShort = places.filter(({ check }) => check?.isCutShort).length;
+  return `${main.expectation!.text} holds ${preposition} ${share}${cutShort > 0 ? ` (${cutShort} only so far)` : ''}`;
 }
 
 /** Compares the main metric of the variants, or the error rate if failures hide that metric. */

@@ -245,6 +245,8 @@ interface Outcome {
    * bound.
    */
   readonly rough: readonly SweepPoint[];
+  /** The points in `at` where it has held only so far, because a failure has ended the checks. */
+  readonly cutShort: readonly SweepPoint[];
 }
 
 function outcomesOf({ points }: SweepResult): Outcome[] {
@@ -257,7 +259,8 @@ function outcomesOf({ points }: SweepResult): Outcome[] {
     const isRough = (point: SweepPoint) =>
       counterpart(expectation, point.expectations)?.metric?.missing === 'too short';
     const rough = verdict === 'pass' ? at.filter(isRough) : [];
-    return { text: expectation.text, verdict, at, evaluated: verdicts.length, rough };
+    const cutShort = at.filter((point) => counterpart(expectation, point.expectations)?.isCutShort);
+    return { text: expectation.text, verdict, at, evaluated: verdicts.length, rough, cutShort };
   });
 }
 
@@ -293,6 +296,7 @@ function otherFailureText(result: SweepResult): string | undefined {
     at,
     evaluated: points.length,
     rough: [],
+    cutShort: [],
   });
   const why = firstReasonText(first);
   if (why === undefined) return where;
@@ -304,15 +308,18 @@ function otherFailureText(result: SweepResult): string | undefined {
 function checksOf(outcomes: readonly Outcome[], areVariants: boolean, stated: string | undefined): Check[] {
   const where = (each: Outcome) =>
     (areVariants ? `in ${each.at.length} of ${counted(each.evaluated, 'variant')}` : `at ${shareOf(each)}`) +
-    (each.rough.length > 0 ? ` (${each.rough.length} by a rough estimate)` : '');
+    (each.rough.length > 0 ? ` (${each.rough.length} by a rough estimate)` : '') +
+    (each.cutShort.length > 0 ? ` (${each.cutShort.length} only so far)` : '');
   const rough = [...new Set(outcomes.flatMap((each) => each.rough))];
+  const cutShort = [...new Set(outcomes.flatMap((each) => each.cutShort))];
   const [first] = outcomes;
   if (outcomes.length > 1 && outcomes.every(({ verdict }) => verdict === 'pass'))
     return [
       {
         verdict: 'pass',
         text: `${outcomes.length} expectations`,
-        observed: `hold ${where({ ...first!, rough })}`,
+        observed: `hold ${where({ ...first!, rough, cutShort })}`,
+        ...(cutShort.length > 0 && { isCutShort: true }),
       },
     ];
   const verbs = { pass: 'holds', fail: 'fails', inconclusive: 'is inconclusive' };
@@ -321,6 +328,7 @@ function checksOf(outcomes: readonly Outcome[], areVariants: boolean, stated: st
       verdict: each.verdict,
       text: each.text,
       observed: `${verbs[each.verdict]} ${where(each)}`,
+      ...(each.cutShort.length > 0 && { isCutShort: true }),
       ...(each.text === stated &&
         each.verdict !== 'inconclusive' &&
         each.rough.length === 0 && { besideAnswer: '' }),
