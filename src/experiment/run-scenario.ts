@@ -26,6 +26,7 @@ import type { RunSummary } from './run/summary.js';
 import { needsPilots } from './run/warm-up.js';
 import { runJob } from './run-one.js';
 import { chooseTimes } from './verdict/horizon.js';
+import type { Procedure } from './verdict/trials.js';
 import { type Collector, runProcedure, runVariant } from './verdict/variants.js';
 import { type Decision, decide } from './verdict/verdict.js';
 
@@ -137,7 +138,7 @@ async function withDecision(
   const measured = { scenario: ran.scenario, evaluator: ran.experiment.evaluator };
   const question = { ...stated, hasFixedRuns: !isOpenEnded(request, ran.scenario) };
   const decision = await runProcedure(
-    decide({ ...question, isReplay: request.isReplay }, measured),
+    withSecondSeeds(decide({ ...question, isReplay: request.isReplay }, measured), stated, runner),
     stated,
     runner,
   );
@@ -162,6 +163,18 @@ async function withDecision(
     shown: decision.followUp.moved || decision.followUp.heldUntil_s ? { ...shown, nominal: [] } : shown,
     decision,
   };
+}
+
+/** The stopping rule asks for one seed at first, but hardly ever accepts that. A spare core begins the second meanwhile. */
+function* withSecondSeeds<T>(procedure: Procedure<T>, point: Point, runner: Runner): Procedure<T> {
+  for (let step = procedure.next(); ; step = procedure.next()) {
+    if (step.done === true) return step.value;
+    const { scenario, seeds, collector } = step.value;
+    const ahead = runAhead(point, collector.wanted === 1 ? seeds.slice(1, 2) : [], runner);
+    ahead(scenario);
+    yield step.value;
+    ahead();
+  }
 }
 
 interface Design extends Failing {
