@@ -85,7 +85,7 @@ describe('a queue whose consumer completes ten messages a second', () => {
   });
 });
 
-test('a bound says that its value is rough if the statistics omit that value', async () => {
+test('a bound that holds by far has a tick without a caveat, also if the statistics omit its value', async () => {
   const textsOf = async (arrivals: string) => {
     const rest = { duration: '60s', expect: ['p99(users) < 10s'] };
     const { result, screen } = await diagnose(
@@ -95,8 +95,8 @@ test('a bound says that its value is rough if the statistics omit that value', a
       rest,
     );
     const { missing } = result.rows.find(({ of, quantile }) => of === 'users' && quantile === 0.99)!;
-    return [/✓ p99.*rough: run too short/.test(screen), missing === 'too short'];
+    return [/✓ p99(?!.*(rough|too short))/.test(screen), missing === 'too short'];
   };
   expect(await textsOf('poisson(85/s)')).toEqual([true, true]);
-  expect(await textsOf('poisson(20/s)')).toEqual([false, false]);
+  expect(await textsOf('poisson(20/s)')).toEqual([true, false]);
 });
