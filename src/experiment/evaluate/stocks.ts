@@ -75,9 +75,9 @@ export function trackStocks(scenario: Scenario) {
           return { ...stock, perSecond: (rise * SECOND) / step, reachedAt };
         })
         .sort((a, b) => a.reachedAt - b.reachedAt || b.perSecond - a.perSecond),
-    /** The time after which all stocks have reached their usual levels. */
-    transient: (): Duration =>
-      step * Math.max(0, ...all().map((each) => (isCreeping(each) ? 0 : settlingOf(each)))),
+    /** The time after which all stocks, or those that count, have reached their usual levels. */
+    transient: (counts = (_: Stock) => true): Duration =>
+      step * Math.max(0, ...all().map((each) => (counts(each) && !isCreeping(each) ? settlingOf(each) : 0))),
 
     /** Whether the measured period ends in a worse state than it had on average, or right after a change. */
     endsWorse: (): boolean =>

@@ -208,6 +208,19 @@ const isImproving = (trial: Trial): boolean =>
 const isOverloaded = (trial: Trial): boolean =>
   isGrowing(trial) && driftsOf(trial).every(({ limit }) => limit === Infinity);
 
+/** Moves the period of an overload past the queues that settle, as while an autoscaler acts. They would be taken for its cause. */
+function afterOtherQueues(stated: Scenario, early: Scenario, pilot: Trial): Scenario {
+  const drifts = driftsOf(pilot);
+  const warmUp = roundUp(
+    pilot.evaluator.steadiness.stocks.transient(
+      ({ kind, group }) => kind === 'queue' && drifts.every((each) => each.group !== group),
+    ),
+  );
+  return hasOpenWarmUp(stated) && warmUp > early.warmUp
+    ? fixed(stated, warmUp, warmUp + early.duration - early.warmUp)
+    : early;
+}
+
 /** @param isMeasured whether the result will be measured, and not only give the warm-up */
 function* untilSettled(stated: Scenario, models: Models, isMeasured: boolean): Procedure<Scenario> {
   const length = Math.max(usualLength(stated), ...windowsOf(stated));
@@ -247,7 +260,7 @@ function* untilSettled(stated: Scenario, models: Models, isMeasured: boolean): P
     const longer = yield* trialOf(continuing(trial, fixed(stated, leadOf(end), end)), models, [stated.seed]);
     if (!isComplete(longer)) return trial.scenario;
     const lasts = (state: (each: Trial) => boolean) => state(trial) && state(longer) && !isImproving(longer);
-    if (lasts(isOverloaded)) return continuing(longer, trial.scenario);
+    if (lasts(isOverloaded)) return continuing(longer, afterOtherQueues(stated, trial.scenario, longer));
     const isSteady = driftsOf(longer).length === 0 && reactionTime(longer, models) === 0;
     if (lasts(isFarOff) && isSteady && missesOf(longer).size >= missesOf(trial).size) return longer.scenario;
     trial = longer;

@@ -129,3 +129,19 @@ expect: [ lag(jobs) < 3s ]`;
   expect(failing.followUp!.heldUntil_s).toBeGreaterThanOrEqual(60);
   expect([named(found), found.relief!.metric]).toEqual([['the threads of worker'], undefined]);
 });
+
+test('a queue that an autoscaler empties is not the bottleneck, and the search starts from the estimate', () => {
+  const text = `
+nodes:
+  api: { model: service, count: 1, params: { cores: 1, operations: [ compute 100ms, publish mails ] } }
+  scaler: { model: autoscaler, params: { group: api, min: 1, max: 8, target: 60% } }
+  mails: { model: queue, params: { consumers: mailer } }
+  mailer: { model: service, params: { threads: 2, operations: [ wait 98ms ] } }
+clients:
+  users: { target: api, arrivals: poisson(8/s) }
+expect: [ p99(users) < 2s, lag(mails) < 30s ]`;
+  const found = limitResult.parse(runCommand('limit', text, '--runs', '3', '--precision', '15%').json);
+  expect(named(found)).toEqual(['the threads of mailer']);
+  // The mailer saturates at 20/s. Doubling would try 16/s and 32/s.
+  expect(Math.max(...found.variants.map(({ number }) => number))).toBeLessThan(25);
+});

@@ -9,7 +9,6 @@ import { createBench } from '../../explain/interventions/bench.js';
 import { confirmBottleneck } from '../../explain/interventions/bottleneck.js';
 import { addsCapacity, type Candidate } from '../../explain/interventions/candidate.js';
 import { candidatesOf } from '../../explain/interventions/candidates.js';
-import { mayResize } from '../../run/constant-load.js';
 import type { Runner } from '../../run/runs.js';
 import { GROWTH, isGrowing } from '../../verdict/needs.js';
 import { costOf } from '../../verdict/trials.js';
@@ -32,10 +31,8 @@ export async function bottleneckOf(
   if (!request.advice || !failing || runner.stopped || (hasPass && !isLoad(axis.parameter.path))) return {};
   const { number, evaluation, followUp } = failing;
   const { scenario: timed } = evaluation.trial;
-  // The bounds of an overload may fail only much later, or because its runs have ended before the rest has settled.
-  const isUnsettled =
-    timed.warmUp < (sized.chosen?.evaluation.trial.scenario.warmUp ?? 0) && mayResize(timed);
-  const isOfBacklog = isGrowing(evaluation.trial) && (followUp?.heldUntil_s !== undefined || isUnsettled);
+  // A backlog grows long before it violates a bound, so shorter runs show what relieves it.
+  const isOfBacklog = followUp?.heldUntil_s !== undefined && isGrowing(evaluation.trial);
   const times = isOfBacklog ? [] : failing.times;
   const texts = isOfBacklog ? [] : violatedTexts(evaluation);
   const settings = [
