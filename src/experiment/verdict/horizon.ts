@@ -126,11 +126,11 @@ function* warmUpWithin(stated: Scenario, models: Models): Procedure<Instant> {
 function reactionTime(pilot: Trial, models: Models): Duration {
   const { scenario, evaluator } = pilot;
   if (scenario.faults.length === 0 || (scenario.expect.length > 0 && missesOf(pilot).size === 0)) return 0;
-  // An overload explains the failures, and its runs are the slowest.
-  if (driftsOf(pilot).some(({ kind }) => kind === 'queue')) return 0;
   const failures = evaluator.steadiness.stocks.all().filter(({ kind }) => kind === 'failures');
   const windows = Math.max(0, ...failures.map(({ levels }) => 1 + levels.findLastIndex(Boolean)));
   const hasEnded = failures.every(({ levels }) => levels.length > windows);
+  // An overload explains failures that last, and its runs are the slowest.
+  if (!hasEnded && driftsOf(pilot).some(({ kind }) => kind === 'queue')) return 0;
   const failedUntil = hasEnded ? windows * windowStep(scenario.duration) : scenario.duration;
   const patience = 2 * slowestTimerOf({ scenario, models });
   return failedUntil >= patience ? 0 : hasEnded ? Math.ceil(failedUntil / BEGINNING) : patience;
