@@ -53,7 +53,7 @@ test.each([false, true])('the stages of one result add up to its whole text (ver
 test('a text that grows adds only its new sentences', () => {
   const print = printer();
   print('answer');
-  expect(print('answer', { answer: 'It is slow. It recovers.' })).toBe('Answer: It recovers.\n');
+  expect(print('answer', { answer: 'It is slow. It recovers.' })).toBe('  Also: It recovers.\n');
 });
 
 test.each([
