@@ -22,7 +22,7 @@ export function reasonText(reason: Reason): string {
     case 'growing backlog':
       return growingReasonText(reason);
     case 'drift':
-      return `${driftText(reason)}. To follow it further, use --set effort=4 or more`;
+      return `${driftText(reason)}. To follow it further, raise effort, as in --set effort=4`;
     case 'leak':
       return `${leakText(reason)}, which is after the end of the run. To see the effect, use --set duration=${Math.ceil(LEAK_MARGIN * reason.exhausted_s!)}s`;
     case 'crash loop':
