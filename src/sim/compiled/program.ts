@@ -108,8 +108,9 @@ export class Instruction {
 }
 
 /** Where a request begins, and the operation that its calls inherit. */
-class Entry {
+export class Entry {
   constructor(
+    readonly requested: Op,
     readonly first: Instruction | undefined,
     readonly op: Op,
   ) {}
@@ -171,8 +172,8 @@ export class Program {
     if (handler !== undefined && !lowered.has(handler.operation))
       lowered.set(handler.operation, this.sequence(handler.steps, namer(handler.operation))(undefined));
     const entry = handler
-      ? new Entry(lowered.get(handler.operation), tier.op(handler.f))
-      : new Entry(create('end', '', { isStep: false, failure: failure(`no operation ${op.name}`) }), op);
+      ? new Entry(op, lowered.get(handler.operation), tier.op(handler.f))
+      : new Entry(op, create('end', '', { isStep: false, failure: failure(`no operation ${op.name}`) }), op);
     return putAt(this.entries, op.index, entry);
   }
 

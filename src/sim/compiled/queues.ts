@@ -25,8 +25,9 @@ export class Ring<Item> {
   private numbers = new Float64Array(2 * FIRST_CAPACITY);
   private items = new Array<Item | undefined>(FIRST_CAPACITY).fill(undefined);
 
+  /** It is a whole number, and V8 would otherwise store it as a double wherever it goes. */
   get second(): number {
-    return this.numbers[2 * this.head + 1]!;
+    return Math.trunc(this.numbers[2 * this.head + 1]!);
   }
 
   push(at: Instant, second: number, item: Item): void {

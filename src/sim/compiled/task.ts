@@ -10,7 +10,7 @@ import type { Response } from '../calls/outgoing.js';
 import { LATE } from '../steps/execution.js';
 import { resultOf } from '../world/processes.js';
 import { Job, type Jobs } from './job.js';
-import type { Instruction, Program } from './program.js';
+import type { Entry, Instruction, Program } from './program.js';
 import { type Caller, DEGRADED, KNOWN_NULL, OK, type Op, type Request } from './request.js';
 import type { Server } from './server.js';
 
@@ -41,11 +41,8 @@ export class Task extends Job implements Caller {
   private readonly server: Server;
   /** The instruction after the one that is running or waiting. */
   private resumeAt: Instruction | undefined = undefined;
-  /** The index of the operation of its last request, or -1, and the first instruction for that. */
-  private requested = -1;
-  private first: Instruction | undefined = undefined;
-  /** The operation that its calls inherit. */
-  private op: Op | undefined = undefined;
+  /** That of its last request. */
+  private entry: Entry | undefined = undefined;
   /** Set for a branch. */
   private fork: Fork | undefined = undefined;
   /** The result of the last call. */
@@ -72,8 +69,8 @@ export class Task extends Job implements Caller {
     const { request } = this;
     let step = this.resumeAt;
     if (begins === true && this.fork === undefined) {
-      if (this.requested !== request.op.index) this.lookUp(request.op);
-      step = this.first;
+      if (this.entry?.requested !== request.op) this.entry = this.program.entryOf(request.op);
+      step = this.entry.first;
     }
     for (; step !== undefined; step = this.resumeAt) {
       if ((this.isOpen === true || request.extras !== undefined) && step.isStep && this.endsBefore(step))
@@ -90,11 +87,6 @@ export class Task extends Job implements Caller {
       return;
     }
     this.finish();
-  }
-
-  private lookUp(op: Op): void {
-    this.requested = op.index;
-    ({ first: this.first, op: this.op } = this.program.entryOf(op));
   }
 
   /** A failure that the step does not test, or the deadline, ends the request. */
@@ -183,7 +175,7 @@ export class Task extends Job implements Caller {
 
   private call(step: Instruction): void {
     const { request } = this;
-    const op = step.op ?? this.op!;
+    const op = step.op ?? this.entry!.op;
     const route =
       step.route !== undefined && step.route.op.index === op.index
         ? step.route
@@ -244,8 +236,7 @@ export class Task extends Job implements Caller {
     for (const first of targets) {
       const branch = this.jobs.take(request) as Task;
       branch.fork = fork;
-      branch.requested = -1;
-      branch.op = this.op;
+      branch.entry = this.entry;
       branch.resumeAt = first;
       branch.value = this.value;
       if (request.identity !== undefined)
