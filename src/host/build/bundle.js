@@ -13,6 +13,7 @@ import { rolldown } from 'rolldown';
 import { transformSync } from 'rolldown/utils';
 import { bundleRuntime } from '../programs/bundle-runtime.js';
 import { licencesOf } from './licences.js';
+import { withSharedShapes } from './spreads.js';
 
 const FOLDER = 'dist/bundle';
 
@@ -43,6 +44,8 @@ const licences = {
     this.emitFile({ type: 'asset', fileName: 'LICENSES.txt', source: licencesOf(modules) });
   },
 };
+
+const sharedShapes = { name: 'shared shapes', renderChunk: withSharedShapes };
 
 /** Replaces each `import()` of something outside the bundle by a call of the loader's `importModule`. */
 const importsByLoader = {
@@ -105,7 +108,7 @@ const bundle = await rolldown({
   },
   transform: { define: { 'import.meta.url': 'moduleUrl' } },
   preserveEntrySignatures: 'strict',
-  plugins: [importsByLoader, licences],
+  plugins: [sharedShapes, importsByLoader, licences],
 });
 const { output } = await bundle.generate({
   format: 'cjs',

@@ -7,11 +7,12 @@ import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { transformSync } from 'rolldown/utils';
 import { sourceFiles } from './sources.js';
+import { withSharedShapes } from './spreads.js';
 
 /** Unlike the time of modification, this time also advances when an older file is moved into place. */
 const changedAtMs = (path) => statSync(path, { throwIfNoEntry: false })?.ctimeMs ?? 0;
 
-const configuredAtMs = Math.max(changedAtMs('tsconfig.json'), changedAtMs('package.json'));
+const configuredAtMs = Math.max(...['tsconfig.json', 'package.json', 'src/host/build/spreads.js'].map(changedAtMs));
 const tsconfig = { compilerOptions: JSON.parse(readFileSync('tsconfig.json', 'utf8')).compilerOptions };
 
 for (const source of sourceFiles().filter((path) => /(?<!\.d)\.ts$/.test(path))) {
@@ -24,5 +25,5 @@ for (const source of sourceFiles().filter((path) => /(?<!\.d)\.ts$/.test(path)))
     continue;
   }
   mkdirSync(dirname(output), { recursive: true });
-  writeFileSync(output, code);
+  writeFileSync(output, withSharedShapes(code));
 }
