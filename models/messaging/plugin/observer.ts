@@ -36,8 +36,8 @@ import {
 import type { Flow } from './history-types.js';
 import { flowsOf } from './observer/flows.js';
 import { IdTable } from './observer/id-table.js';
-import { Packer, unpacked } from './observer/packed.js';
-import type { Cause, Entries, Entry, Seen } from './observer/types.js';
+import { hasPlainBody, Packer, POSITIONS_MAX, unpacked } from './observer/packed.js';
+import { type Cause, type Entries, type Entry, type OpenEntries, type Seen, Sent } from './observer/types.js';
 
 declare function structuredClone<T>(data: T): T;
 
@@ -53,12 +53,12 @@ export const isPlainLag = ({ kind, source }: { readonly kind?: string; readonly 
 
 class Deliveries implements Observation<readonly Flow[]> {
   /** The messages of each broker and the writes of each source, by id. */
-  private readonly entries = new Map<ObservedGroup, Entries>();
+  private readonly entries = new Map<ObservedGroup, OpenEntries>();
   private readonly packer = new Packer();
   /** The trait of each node that has been seen, or `null` if it is no broker. */
   private readonly brokers: (ReturnType<typeof brokerTrait.of> | null)[] = [];
   /** Requests without a response, by id. */
-  private readonly open = new Map<number, Seen>();
+  private readonly open = new Map<number, Seen | Sent>();
   /** The publishes and deliveries of each transaction that has not been committed. */
   private readonly uncommitted = new Map<string, Seen[]>();
   /** The consumer nodes whose work on a message has led to a publish. */
@@ -103,16 +103,18 @@ class Deliveries implements Observation<readonly Flow[]> {
   }
 
   received(node: Node, { id }: Request): void {
-    const seen = this.open.get(id);
-    if (seen?.receiver !== node) return;
-    seen.transfer.receipts++;
+    const open = this.open.get(id);
+    if (open?.receiver !== node) return;
+    const seen = open instanceof Sent && open.receipts === 0 ? open : this.seen(id)!;
+    const transfer = seen instanceof Sent ? seen : seen.transfer;
+    transfer.receipts++;
     seen.incarnation = node.incarnation;
-    this.transitMax = Math.max(this.transitMax, 2 * (this.run.now() - seen.transfer.sent.at));
+    this.transitMax = Math.max(this.transitMax, 2 * (this.run.now() - transfer.sent.at));
   }
 
   emitted(node: Node, channel: Channel<unknown>, event: unknown): void {
     if (channel.name === handled.name) this.handled(node, event as Handled);
-    if (channel.name === deduplicated.name) noteDeduplicated(this.open.get(event as number));
+    if (channel.name === deduplicated.name) noteDeduplicated(this.seen(event as number));
     if (channel.name !== dropped.name) return;
     const { group, name } = node;
     const { id, why, subscription } = event as Dropped;
@@ -126,7 +128,8 @@ class Deliveries implements Observation<readonly Flow[]> {
 
   finish(faults: readonly FaultRecord[]): readonly Flow[] {
     const calmSince = faults.reduce((last, { to, settledAt = to }) => Math.max(last, to, settledAt), 0);
-    const inProgress = [...this.open.values()].filter(({ transfer, receiver, incarnation }) => {
+    const open = Array.from(this.open.keys(), (id) => this.seen(id)!);
+    const inProgress = open.filter(({ transfer, receiver, incarnation }) => {
       if (transfer.response !== undefined) return false;
       if (transfer.receipts > 0) return receiver.incarnation === incarnation;
       return this.run.now() - Math.max(transfer.sent.at, calmSince) < this.transitMax;
@@ -136,14 +139,14 @@ class Deliveries implements Observation<readonly Flow[]> {
       .map(({ transfer, effect, isDelivery }) => ({ transfer, effect, isDelivery }));
     const own = {
       uncommitted,
-      entries: Array.from(this.entries.values(), ({ values }) => values),
+      entries: Array.from(this.entries.values(), ({ values }) => values as Entries['values']),
       transfers: inProgress.map(({ transfer }) => transfer),
     };
     // The transactions may still commit if the run goes on, so only a copy is rolled back.
     const copy = uncommitted.length > 0 ? structuredClone(own) : own;
     copy.uncommitted.forEach(rollBack);
     const entries = new Map(
-      Array.from(this.entries, ([group, own], i) => [group, own.withValues(copy.entries[i]!)]),
+      Array.from(this.entries, ([group, own], i) => [group, (own as Entries).withValues(copy.entries[i]!)]),
     );
     return flowsOf(this.run, entries, this.packer.data, this.sources, {
       inProgress: inProgress.map((each, i) => ({ ...each, transfer: copy.transfers[i]! })),
@@ -166,7 +169,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     const { request, result } = event;
     if (result === undefined) {
       // The consumer reuses the id, also after a crash.
-      this.open.delete(request.id);
+      if (this.seen(request.id) !== undefined) this.open.delete(request.id);
       this.requested(broker, consumer, request);
       this.received(consumer, request);
     } else if (result.ok) this.replied({ id: request.id, status: 'ok' });
@@ -179,24 +182,74 @@ class Deliveries implements Observation<readonly Flow[]> {
   }
 
   private requested(sender: Node, receiver: Node, request: Request): void {
-    const { id, f, operationSeed } = request;
-    const delivery = deliverySlot.of(request);
+    const { id, operationSeed } = request;
     // A request that is forwarded unchanged remains one transfer.
     if (this.open.has(id)) return;
-    const parent =
-      request.parent === undefined || !this.followsCalls ? undefined : this.open.get(request.parent);
-    const isInternal = sender.group === receiver.group;
-    const isDelivery = delivery !== undefined && !isInternal && this.brokerAt(sender) !== undefined;
-    const isPublish = !isInternal && this.isPublish(receiver, request);
+    const isDelivery = this.isDelivery(sender, receiver, request);
+    const isPublish = this.isPublish(sender, receiver, request);
     // Other requests matter only for tracing a message back to the write that caused it.
-    if (!isDelivery && !isPublish && parent?.cause === undefined && this.sources.length === 0) return;
+    if (!isDelivery && !isPublish && this.parentOf(request)?.cause === undefined && this.sources.length === 0)
+      return;
     // Use the id of the producer's operation. Without idempotency keys, each attempt has a different operation seed,
     // although the producer intends to send one message.
-    const messageId = delivery?.id ?? this.run.operationSeedOf(sender.id, id) ?? operationSeed;
+    const messageId =
+      deliverySlot.of(request)?.id ?? this.run.operationSeedOf(sender.id, id) ?? operationSeed;
+    const sent = new Sent(request, sender, receiver, messageId, this.now());
+    if (this.followsCalls || isDelivery === isPublish || !this.defer(sent, isDelivery)) this.track(sent);
+  }
+
+  /** Nearly all first publishes and first deliveries succeed, and can then be packed without ever having an entry. */
+  private defer(sent: Sent, isDelivery: boolean): boolean {
+    const { request, messageId } = sent;
+    const broker = isDelivery ? sent.sender : sent.receiver;
+    const entries = this.entries.get(broker.group)!;
+    const known = entries.get(messageId);
+    const isFirst = isDelivery
+      ? typeof known === 'number' && !this.packer.isDelivered(known) && !deliverySlot.of(request)!.redelivered
+      : known === undefined && hasPlainBody(request);
+    if (!isFirst || request.operationSeed !== messageId) return false;
+    if (this.brokerAt(broker)?.transactionOf?.(request) !== undefined) return false;
+    sent.entries = entries;
+    sent.packedAt = known as number | undefined;
+    entries.set(messageId, sent);
+    this.open.set(request.id, sent);
+    return true;
+  }
+
+  private packDeferred({ request, sender, receiver, messageId, sent, entries, packedAt }: Sent): void {
+    const { packer } = this;
+    const index = packedAt ?? packer.begin(request, this.topicOf(receiver, request));
+    packer.write(index, packedAt === undefined ? 0 : 1, sender.name, receiver.name, sent, this.now());
+    entries!.set(messageId, index);
+    this.open.delete(request.id);
+  }
+
+  /** Returns an open request. If it has been deferred, it is tracked from now on. */
+  private seen(id: number): Seen | undefined {
+    const open = this.open.get(id);
+    if (!(open instanceof Sent)) return open;
+    open.entries!.set(open.messageId, open.packedAt);
+    const seen = this.track(open);
+    seen.transfer.receipts = open.receipts;
+    seen.incarnation = open.incarnation;
+    return seen;
+  }
+
+  private parentOf({ parent }: Request): Seen | undefined {
+    return parent === undefined || !this.followsCalls ? undefined : this.seen(parent);
+  }
+
+  private track({ request, sender, receiver, messageId, sent }: Sent): Seen {
+    const { id, f, operationSeed } = request;
+    const delivery = deliverySlot.of(request);
+    const parent = this.parentOf(request);
+    const isInternal = sender.group === receiver.group;
+    const isDelivery = this.isDelivery(sender, receiver, request);
+    const isPublish = this.isPublish(sender, receiver, request);
     const delivered = isDelivery ? this.entry(sender.group, request, messageId, messageId) : undefined;
     const isEffect = parent?.isDelivery === true && !this.run.kinds.isRead(f);
     if (isEffect) parent.transfer.effects ??= [];
-    const transfer = transferOf(sender, receiver, this.now(), delivery?.redelivered === true);
+    const transfer = transferOf(sender, receiver, sent, delivery?.redelivered === true);
     const name = parent === undefined ? '' : `${receiver.group.name}.${f}`;
     const changes = !isDelivery && !isInternal && parent?.cause !== undefined && !this.run.kinds.isRead(f);
     const effects = isEffect
@@ -204,7 +257,7 @@ class Deliveries implements Observation<readonly Flow[]> {
       : changes
         ? furtherEffectsOf(parent.cause!, receiver)
         : undefined;
-    const seen = put(this.open, id, {
+    const seen: Seen = {
       transfer,
       receiver,
       incarnation: -1,
@@ -225,7 +278,8 @@ class Deliveries implements Observation<readonly Flow[]> {
             key: `${request.session} ${request.sequence}`,
           }
         : undefined,
-    });
+    };
+    this.open.set(id, seen);
     if (delivered) delivered.deliveries = appended(delivered.deliveries, transfer);
     const transaction = this.brokerAt(isDelivery ? sender : receiver)?.transactionOf?.(request);
     if (transaction !== undefined)
@@ -233,6 +287,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     const isShared = transaction !== undefined || (isDelivery && isPublish);
     if (isShared && delivered) delivered.isShared = true;
     if (isPublish) this.published(seen, request, isShared);
+    return seen;
   }
 
   private published(seen: Seen, request: Request, isShared: boolean): void {
@@ -240,15 +295,20 @@ class Deliveries implements Observation<readonly Flow[]> {
     const entry = this.entry(receiver.group, request, messageId, seen.origin);
     if (isShared) entry.isShared = true;
     entry.publishes = appended(entry.publishes, seen.transfer);
-    const broker = this.brokerAt(receiver);
-    if (seen.cause !== undefined && broker !== undefined) this.relays.add(seen.cause.delivery.to);
-    const topic = broker?.topicOf?.(request.f, receiver.ctx.params as never);
+    if (seen.cause !== undefined && this.brokerAt(receiver)) this.relays.add(seen.cause.delivery.to);
+    const topic = this.topicOf(receiver, request);
     if (topic !== undefined) entry.topics = appended(entry.topics ?? [], topic);
   }
 
   private replied({ id, status, error, duplicated }: Omit<Reply, 'kind' | 'value'>): void {
-    const seen = this.open.get(id);
-    if (seen === undefined) return;
+    const open = this.open.get(id);
+    if (open === undefined) return;
+    const isPlain = status === 'ok' && error === undefined && !duplicated && this.position < POSITIONS_MAX;
+    if (isPlain && open instanceof Sent && open.receipts === 1) {
+      this.packDeferred(open);
+      return;
+    }
+    const seen = this.seen(id)!;
     const { transfer, effect } = seen;
     // Keep tracking the request if another response may follow. A connection reset can arrive before the real
     // response, and a duplicated request receives two responses.
@@ -269,13 +329,18 @@ class Deliveries implements Observation<readonly Flow[]> {
 
   private pack({ entries, messageId }: Seen): void {
     const entry = entries?.get(messageId);
-    if (typeof entry === 'object') entries!.set(messageId, this.packer.pack(entry) ?? entry);
+    if (typeof entry === 'object' && !(entry instanceof Sent))
+      entries!.set(messageId, this.packer.pack(entry) ?? entry);
   }
 
   /** Returns an entry that may be changed. */
   private find(group: ObservedGroup, id: number): Entry | undefined {
     const entries = this.entries.get(group);
     const known = entries?.get(id);
+    if (known instanceof Sent) {
+      this.seen(known.request.id);
+      return this.find(group, id);
+    }
     if (typeof known !== 'number') return known;
     const entry = unpacked(this.packer.data, known);
     entries!.set(id, entry);
@@ -298,9 +363,21 @@ class Deliveries implements Observation<readonly Flow[]> {
     return this.brokers[id] ?? undefined;
   }
 
-  private isPublish(receiver: Node, request: Request): boolean {
+  private topicOf(receiver: Node, { f }: Request): string | undefined {
+    return this.brokerAt(receiver)?.topicOf?.(f, receiver.ctx.params as never);
+  }
+
+  private isDelivery(sender: Node, receiver: Node, request: Request): boolean {
+    return (
+      deliverySlot.of(request) !== undefined &&
+      sender.group !== receiver.group &&
+      this.brokerAt(sender) !== undefined
+    );
+  }
+
+  private isPublish(sender: Node, receiver: Node, request: Request): boolean {
     const { f } = request;
-    if (!this.entries.has(receiver.group)) return false;
+    if (sender.group === receiver.group || !this.entries.has(receiver.group)) return false;
     const broker = this.brokerAt(receiver);
     if (broker === undefined) return !this.run.kinds.isRead(f);
     const { publishes, commands } = broker;

@@ -15,6 +15,16 @@ const SYSTEMS = {
   jobs: { model: queue, params: { consumers: worker, maxDeliveries: 2, deadLetters: dead } }
   dead: { model: queue }
   worker: { model: service, params: { operations: [ compute 1ms, fail 30% ] } }`,
+  'a queue that delivers before it confirms': `
+  jobs: { model: queue, params: { consumers: worker, deliverEarly: true }, disk: { sync: exponential(1ms) } }
+  worker: { model: service, params: { operations: [ compute 1ms ] } }`,
+  'a queue that redelivers slow work': `
+  jobs: { model: queue, params: { consumers: worker, visibilityTimeout: 20ms, onTimeout: redeliver } }
+  worker: { model: service, params: { operations: [ wait exponential(10ms) ] } }`,
+  'a queue whose publishes are lost and duplicated': `
+  jobs: { model: queue, params: { consumers: worker } }
+  worker: { model: service, params: { operations: [ compute 1ms ] } }
+network: { latency: exponential(1ms), loss: 2%, duplicate: 5% }`,
   'a log with two subscriptions': `
   jobs: { model: log }
   worker: { model: consumer, params: { log: jobs } }

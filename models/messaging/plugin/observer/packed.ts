@@ -3,7 +3,7 @@
  * several times the memory, and a backlog may have millions of messages.
  */
 
-import type { MessageHistory, Transfer } from '../../../../src/analysis/toolkit.js';
+import type { MessageHistory, Moment, Transfer } from '../../../../src/analysis/toolkit.js';
 import type { Flow, Packed } from '../history-types.js';
 import type { Entry } from './types.js';
 
@@ -18,7 +18,7 @@ const TRANSFER = 4;
 /** Two numbers share one double as `high * MAX + low`. These are the limits of the low ones. */
 const DELIVERIES_MAX = 5;
 const NAMES_MAX = 2 ** 24;
-const POSITIONS_MAX = 2 ** 26;
+export const POSITIONS_MAX = 2 ** 26;
 
 /** The operator % is slow for numbers above 2^31. */
 const lowOf = (both: number, max: number): number => both - Math.floor(both / max) * max;
@@ -30,6 +30,11 @@ const isPlain = ({ status, receipts, redelivered, error, response }: Transfer): 
   error === undefined &&
   response!.position < POSITIONS_MAX;
 
+type Body = { readonly key?: unknown; readonly value?: unknown };
+
+export const hasPlainBody = ({ key, value }: Body): boolean =>
+  typeof key === 'number' && (typeof value === 'number' || value === null);
+
 /** A message has room for at least one delivery, so that most never move. */
 export class Packer {
   readonly data = { chunks: [] as Float64Array[], names: [] as string[] };
@@ -40,24 +45,39 @@ export class Packer {
   pack({ key, value, topics, publishes, deliveries, drops, isShared, packedAt }: Entry): number | undefined {
     if (isShared || publishes.length !== 1 || deliveries.length >= DELIVERIES_MAX || drops.length > 0)
       return undefined;
-    if (typeof key !== 'number' || (typeof value !== 'number' && value !== null)) return undefined;
-    if (!isPlain(publishes[0]!) || !deliveries.every(isPlain)) return undefined;
+    if (!hasPlainBody({ key, value }) || !isPlain(publishes[0]!) || !deliveries.every(isPlain))
+      return undefined;
     const room = Math.max(1, deliveries.length);
-    const index = room === 1 && packedAt !== undefined ? packedAt : this.extend(HEAD + TRANSFER * (1 + room));
-    const chunk = chunkOf(this.data, index);
-    let at = index % CHUNK;
-    chunk[at++] =
-      (topics === undefined ? 0 : 1 + this.numberOf(topics[0]!)) * DELIVERIES_MAX + deliveries.length;
-    chunk[at++] = key;
-    chunk[at++] = value ?? Number.NaN;
-    for (let i = -1; i < deliveries.length; i++) {
-      const { from, to, sent, response } = i < 0 ? publishes[0]! : deliveries[i]!;
-      chunk[at++] = this.numberOf(from) * NAMES_MAX + this.numberOf(to);
-      chunk[at++] = sent.at;
-      chunk[at++] = response!.at;
-      chunk[at++] = sent.position * POSITIONS_MAX + response!.position;
-    }
+    const index = this.begin({ key, value }, topics?.[0], room === 1 ? packedAt : undefined, room);
+    for (const [i, { from, to, sent, response }] of [...publishes, ...deliveries].entries())
+      this.write(index, i, from, to, sent, response!);
     return index;
+  }
+
+  /** Returns the index of a message that has no transfer yet. */
+  begin({ key, value }: Body, topic: string | undefined, given?: number, room = 1): number {
+    const index = given ?? this.extend(HEAD + TRANSFER * (1 + room));
+    const chunk = chunkOf(this.data, index);
+    const at = index % CHUNK;
+    chunk[at] = (topic === undefined ? 0 : 1 + this.numberOf(topic)) * DELIVERIES_MAX;
+    chunk[at + 1] = key as number;
+    chunk[at + 2] = (value ?? Number.NaN) as number;
+    return index;
+  }
+
+  /** Adds the publish, whose number is 0, or the next delivery. */
+  write(index: number, number: number, from: string, to: string, sent: Moment, response: Moment): void {
+    const chunk = chunkOf(this.data, index);
+    const at = (index % CHUNK) + HEAD + number * TRANSFER;
+    if (number > 0) chunk[index % CHUNK]!++;
+    chunk[at] = this.numberOf(from) * NAMES_MAX + this.numberOf(to);
+    chunk[at + 1] = sent.at;
+    chunk[at + 2] = response.at;
+    chunk[at + 3] = sent.position * POSITIONS_MAX + response.position;
+  }
+
+  isDelivered(index: number): boolean {
+    return lowOf(chunkOf(this.data, index)[index % CHUNK]!, DELIVERIES_MAX) > 0;
   }
 
   private extend(size: number): number {

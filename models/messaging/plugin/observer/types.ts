@@ -1,6 +1,7 @@
 /** The types of the state that the delivery observer keeps during a run. */
 
-import type { Drop, MessageHistory, Transfer } from '../../../../src/analysis/toolkit.js';
+import type { Drop, MessageHistory, Moment, Transfer } from '../../../../src/analysis/toolkit.js';
+import type { Request } from '../../../../src/model/index.js';
 import type { ObservedNode as Node } from '../../../../src/plugin.js';
 import type { IdTable } from './id-table.js';
 
@@ -26,6 +27,27 @@ export interface Entry extends Pick<MessageHistory, 'key' | 'value'> {
 /** The entries of a group by id. A number is the index of a packed one. */
 export type Entries = IdTable<Entry | number>;
 
+/** During the run, a message may also be its only open transfer. */
+export type OpenEntries = IdTable<Entry | number | Sent | undefined>;
+
+/** A request as it was sent. */
+export class Sent {
+  /** The other fields apply for as long as it is deferred, which means that it has no {@link Seen}. */
+  entries: OpenEntries | undefined = undefined;
+  /** The index of its message, if it is a delivery. */
+  packedAt: number | undefined = undefined;
+  receipts = 0;
+  incarnation = -1;
+
+  constructor(
+    readonly request: Request,
+    readonly sender: Node,
+    readonly receiver: Node,
+    readonly messageId: number,
+    readonly sent: Moment,
+  ) {}
+}
+
 /** A request that is waiting for its response. */
 export interface Seen {
   readonly transfer: {
@@ -41,7 +63,7 @@ export interface Seen {
   readonly isDelivery: boolean;
   readonly messageId: number;
   /** Those of the broker, if this is a publish or a delivery. */
-  readonly entries: Entries | undefined;
+  readonly entries: OpenEntries | undefined;
   /**
    * Set if this request is a write by a consumer or by one of its callees. When the write succeeds, `name` is added to `of`, which lists the
    * effects of the delivery.
