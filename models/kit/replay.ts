@@ -80,6 +80,7 @@ export class LagMeter {
   /** The time at which the primary applied the write at index `first + i`, or `undefined` for other entries. */
   private times: (Instant | undefined)[] = [];
   private first = 1;
+  private trimAt = TRIM_AFTER;
   /** The last index that was measured for each node. */
   private readonly measured: Map<NodeId, number>;
   private readonly down = new Set<NodeId>();
@@ -105,7 +106,7 @@ export class LagMeter {
         if (counts && node !== primary && measured >= next) this.record(0);
     }
     this.measured.set(primary, Math.max(index, this.measured.get(primary)!));
-    if (this.times.length > TRIM_AT) this.trim();
+    if (this.times.length > this.trimAt) this.trim();
   }
 
   /** Records that a replica has applied its log up to `index`. Entries that it replays after a restart count once. */
@@ -153,10 +154,12 @@ export class LagMeter {
   /** Forgets the writes that all nodes have applied. */
   private trim(): void {
     const unused = Math.min(...this.measured.values()) - this.first + 1;
-    if (unused < this.times.length / 2) return;
-    this.times = this.times.slice(unused);
-    this.first += unused;
+    if (unused > 0) {
+      this.times = this.times.slice(unused);
+      this.first += unused;
+    }
+    this.trimAt = 2 * this.times.length + TRIM_AFTER;
   }
 }
 
-const TRIM_AT = 4096;
+const TRIM_AFTER = 4096;

@@ -58,11 +58,9 @@ export function onBeat(state: State, ctx: Ctx): void {
   if (state.role !== 'leader') return;
   advanceCheckpoint(state, ctx);
   const end = Math.min(lastIndexOf(state), state.backupIndex);
-  reportReplication(
-    state.streams,
-    Array.from(state.peers.values(), ({ id, match }) => ({ id, end, confirmed: match })),
-    ctx,
-  );
+  const positions = [];
+  for (const { id, match } of state.peers.values()) positions.push({ id, end, confirmed: match });
+  reportReplication(state.streams, positions, ctx);
   beginRound(state, true, ctx);
   ctx.setTimer({ kind: 'beat' }, ctx.params.heartbeat);
   countCopies(state, ctx); // writes may no longer have to wait for a follower that exceeded `syncTimeout`

@@ -6,6 +6,8 @@
 import { isEmpty, type Lowering } from '../../../src/sim/compiled/index.js';
 import { isPlainLag } from '../plugin/observer.js';
 import { publish } from '../plugin/publish.js';
+import { monitor } from '../queue/measures.js';
+import { start } from '../queue/node.js';
 import { queue } from '../queue.js';
 
 const CONSUMERS = ['consumers', 'subscribers', 'copyPer', 'dispatch', 'pull', 'heartbeatTimeout'];
@@ -19,6 +21,16 @@ const LIMITS = ['queueLimit', 'queueLimitCounts', 'overflow', 'softLimit', 'publ
 const STORAGE = ['like', 'deduplicate', 'deduplicateBy', 'confirm', 'deliverEarly', 'snapshotEvery'];
 const CLUSTER = ['replication', 'nodeTimeout', 'partitionHandling', 'connectTo', 'defect'];
 const ELECTIONS = ['electionTimeout', 'heartbeat', 'preVote', 'electionAfterCrash'];
+
+/** One node that never restarts cannot lose a message, and never reads its journal. */
+const withoutRestarts: Partial<typeof queue> = {
+  init(_durable, ctx) {
+    const state = start(ctx);
+    state.journal.isKept = false;
+    return state;
+  },
+  monitor: (group) => monitor(group, false),
+};
 
 export const queueLowering: Lowering = {
   model: queue,
@@ -42,4 +54,5 @@ export const queueLowering: Lowering = {
   measures: ['done', 'wait', 'length', 'redelivered'],
   calls: [publish.name],
   acceptsExpectation: isPlainLag,
+  shorten: ({ count, isDisturbed }) => (count > 1 || isDisturbed ? undefined : withoutRestarts),
 };

@@ -35,11 +35,11 @@ export function recover(state: State, ctx: Ctx): void {
 
 export function append(state: State, entry: Entry, ctx: Ctx): void {
   const { journal } = state;
-  ctx.disk.append(journal.log, entry);
+  if (journal.isKept) ctx.disk.append(journal.log, entry);
   journal.writes += 1;
   const index = ++journal.index;
   const effects = applyEntry(state, entry, ctx);
-  if (isSnapshotDue(state, ctx)) takeSnapshot(state, ctx);
+  if (journal.isKept && isSnapshotDue(state, ctx)) takeSnapshot(state, ctx);
   if (state.role !== 'leader') return;
   if (journal.mirrors.size > 0)
     for (const [node, { epoch }] of journal.mirrors) ctx.send(node, { kind: 'mirror', epoch, entry });

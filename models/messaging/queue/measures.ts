@@ -103,9 +103,11 @@ export function measureLength(to: Recorder, queue: Queue): void {
 /**
  * Records the measures of unfinished messages. A message that remains at the end of the run counts with its age,
  * because a stalled queue would otherwise look fast. A lost message counts as never finished.
+ *
+ * @param mayLose false for one node that never restarts
  */
-export function monitor(group: MonitoredGroup<Broker>): Monitor<Broker> {
-  const ledger = new Ledger();
+export function monitor(group: MonitoredGroup<Broker>, mayLose = true): Monitor<Broker> {
+  const ledger = mayLose ? new Ledger() : undefined;
   /** The last state of each node, including nodes that are down. */
   const states = new Map<NodeId, State>();
   let queue: Queue | undefined;
@@ -113,7 +115,7 @@ export function monitor(group: MonitoredGroup<Broker>): Monitor<Broker> {
     after(node, state) {
       if (state.role === 'leader') queue = state.queue;
       if (states.get(node) !== state) states.set(node, state);
-      ledger.read(state);
+      ledger?.read(state);
       return undefined;
     },
     ended(now) {
@@ -125,7 +127,7 @@ export function monitor(group: MonitoredGroup<Broker>): Monitor<Broker> {
         }
       const replicas = Array.from(states.values(), (state) => state.queue);
       for (const { index } of queue.subscriptions) {
-        const missing = ledger.missingFrom(queue, index);
+        const missing = ledger?.missingFrom(queue, index) ?? [];
         if (missing.length === 0) continue;
         // A message that another replica holds may still be delivered.
         const elsewhere = messagesIn(replicas, index);

@@ -33,6 +33,7 @@ export function start(ctx: Ctx): State {
     leader: undefined,
     log: undefined,
     journal: {
+      isKept: true,
       log: 'even',
       index: 0,
       snapshotIndex: 0,

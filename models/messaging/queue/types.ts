@@ -58,6 +58,8 @@ export interface Link {
 
 /** The log of a single node, or of a primary or a mirror. */
 export interface Journal extends GroupCommit {
+  /** False if the node can never restart. Its writes then take their time, but nothing is kept. */
+  isKept: boolean;
   /** Name of the log on disk. */
   log: 'even' | 'odd';
   /** The number of applied entries. `snapshotIndex` is the number of entries in the snapshot. */

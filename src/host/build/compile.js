@@ -12,7 +12,9 @@ import { withSharedShapes } from './spreads.js';
 /** Unlike the time of modification, this time also advances when an older file is moved into place. */
 const changedAtMs = (path) => statSync(path, { throwIfNoEntry: false })?.ctimeMs ?? 0;
 
-const configuredAtMs = Math.max(...['tsconfig.json', 'package.json', 'src/host/build/spreads.js'].map(changedAtMs));
+const configuredAtMs = Math.max(
+  ...['tsconfig.json', 'package.json', 'src/host/build/spreads.js'].map(changedAtMs),
+);
 const tsconfig = { compilerOptions: JSON.parse(readFileSync('tsconfig.json', 'utf8')).compilerOptions };
 
 for (const source of sourceFiles().filter((path) => /(?<!\.d)\.ts$/.test(path))) {

@@ -26,8 +26,8 @@ export class Host {
     return lowered === undefined || lowered.generalStations?.includes(name) ? undefined : Station;
   }
 
-  model({ name, params, price }: HostedGroup, { model, lower }: Lowering, use: GroupUse): AnyModel {
-    if (lower === undefined) return model;
+  model({ name, params, price }: HostedGroup, { model, lower, shorten }: Lowering, use: GroupUse): AnyModel {
+    if (lower === undefined) return { ...model, ...shorten?.(use) };
     const { tier } = this;
     const { behaviourOf, monitor, init, after, on = {} } = put(this.groups, name, lower(params, use));
     const isBilled = (price?.request ?? price?.execution) !== undefined;
@@ -36,8 +36,8 @@ export class Host {
       kind,
       (_: unknown, message: never, ctx: { self: number }) => handle(serverOf(ctx), message),
     ]);
-    // A spread would give the model of each run a hidden class of its own.
-    const own: Partial<AnyModel> = {
+    return {
+      ...model,
       ...(monitor && { monitor }),
       ...(after && { after: (_state, ctx) => after(serverOf(ctx)) }),
       init(durable, ctx, prepared) {
@@ -52,6 +52,5 @@ export class Host {
         request: (_state, request, ctx) => tier.adopt(request as RequestMessage, ctx.self),
       },
     };
-    return Object.assign({}, model, own);
   }
 }

@@ -27,9 +27,13 @@ export interface Lowering {
   acceptsExpectation?(data: object): boolean;
   /** Called for each group of a run. Without it, the model runs unchanged, and its requests and replies travel as messages. */
   lower?(params: Settings, use: GroupUse): LoweredGroup;
+  /** Parts of a model that runs unchanged, which do less work for the same result. */
+  shorten?(use: GroupUse): Partial<AnyModel> | undefined;
 }
 
 export interface GroupUse {
+  /** The largest number of its nodes. */
+  readonly count: number;
   /** Whether a fault or a loss may affect the group. */
   readonly isDisturbed: boolean;
   /** Its measures that have bounds. */

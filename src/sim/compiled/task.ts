@@ -26,14 +26,24 @@ interface Fork {
 
 /** What few tasks need. */
 class Counts {
-  /** The rounds of a step by its name, and of calls by their target. */
-  readonly rounds = new Map<string | number, number>();
+  /** The rounds of a step by its name, and of calls by their target. Most tasks count only one thing, and need no map. */
+  private first: string | number | undefined = undefined;
+  private roundsOfFirst = 0;
+  private rounds: Map<string | number, number> | undefined = undefined;
   /** The number that distinguishes the calls of this branch, and the number of branches that it has begun. */
   branch = 0;
   branches = 0;
 
   next(of: string | number): number {
+    this.first ??= of;
+    if (of === this.first) return ++this.roundsOfFirst;
+    this.rounds ??= new Map();
     return put(this.rounds, of, (this.rounds.get(of) ?? 0) + 1);
+  }
+
+  reset(of: string): void {
+    if (of === this.first) this.roundsOfFirst = 0;
+    else this.rounds?.delete(of);
   }
 }
 
@@ -123,7 +133,7 @@ export class Task extends Job implements Caller {
         this.choose(step);
         return;
       case 'repeat':
-        this.trunk.counted().rounds.delete(step.name);
+        this.trunk.counted().reset(step.name);
         return;
       case 'again':
         if (!this.isOpen && this.trunk.counted().next(step.name) < step.amounts[0]!)

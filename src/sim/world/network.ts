@@ -101,7 +101,9 @@ const withChanges = (link: CompiledLink, changes: Partial<CompiledLink>): Compil
   bandwidth: changes.bandwidth ?? link.bandwidth,
 });
 
-const inOrder = cached((link: CompiledLink) => withChanges(link, { order: 'fifo' }));
+const orderedLinks = new WeakMap<CompiledLink, CompiledLink>();
+const inOrder = (link: CompiledLink): CompiledLink =>
+  orderedLinks.get(link) ?? orderedLinks.set(link, withChanges(link, { order: 'fifo' })).get(link)!;
 
 /** Compiles the link properties that a fault changes. */
 export function compilePartialLink({ latency, ...rest }: Partial<Link>): Partial<CompiledLink> {

@@ -95,6 +95,7 @@ export function buildWorld(
       placement: group.placement,
       model:
         host?.model(group, loweringOf(scenario, model)!, {
+          count: slots.get(group.name) ?? group.count,
           isDisturbed: isDisturbed(scenario, group.name),
           bounded,
         }) ??
