@@ -21,6 +21,9 @@ import { type Write, Writes } from './writes.js';
 /** With replicas, the first entry begins the epoch, and writes nothing. */
 const isWrite = (index: number): boolean => index > 1;
 
+/** Entries are dropped in batches of at least this size. */
+const FREED_MIN = 64;
+
 export class Log {
   readonly lag: LagMeter;
   readonly replicas: Replica[] = [];
@@ -54,7 +57,7 @@ export class Log {
     const count =
       this.replicas.reduce((least, { applied }) => Math.min(least, applied), this.primary!.applied) -
       this.freed;
-    if (2 * count <= this.entries.length) return;
+    if (count < FREED_MIN || 2 * count <= this.entries.length) return;
     this.entries = this.entries.slice(count);
     this.freed += count;
   }

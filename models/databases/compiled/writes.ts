@@ -29,15 +29,21 @@ export class Write implements Chore {
   tracedId: number | undefined = undefined;
   /** When it began to wait for its lock, and then when it got it. */
   since: Instant = -0;
+  /** While it holds the lock of its row, the writes that wait for it. */
+  waiters: Write[] | undefined = undefined;
 
   /** Those of the request that began it. */
   readonly id: number;
   readonly f: string;
 
-  /** @param job is replaced by each retry */
+  /**
+   * @param job is replaced by each retry
+   * @param number rises with each write
+   */
   constructor(
     writes: Writes,
     public job: Job,
+    readonly number: number,
   ) {
     const { request } = job;
     this.id = request.id;
@@ -68,11 +74,13 @@ export function succeed(server: Server, job: Job, value: Json): void {
 const TICK = { kind: 'tick' };
 
 export class Writes {
-  /** The writes in progress, oldest first, and the last of them in each session. */
-  private readonly open = new Set<Write>();
+  /** The number of writes that have begun, and of those in progress. */
+  private begun = 0;
+  private open = 0;
+  /** The last write in progress in each session. */
   private readonly running = new Map<number, Write>();
-  /** The waiters for each locked row. */
-  private readonly locks = new Map<Json, Write[]>();
+  /** The write that holds each locked row. */
+  private readonly locks = new Map<Json, Write>();
   private waiting = 0;
   /** The writes that have just got their lock. */
   private readonly ready = new Fifo<Write>();
@@ -97,19 +105,20 @@ export class Writes {
   begin(job: Job): void {
     const { request } = job;
     if (this.isRepeated(job)) return;
-    const write = new Write(this, job);
-    this.open.add(write);
-    const waiters = this.locks.get(write.key);
+    const write = new Write(this, job, this.begun++);
+    const holder = this.locks.get(write.key);
+    this.open++;
     write.since = this.server.tier.loop.now;
     this.running.set(request.identity!.session, write);
     this.meter.offered();
-    if (waiters === undefined) {
-      this.locks.set(write.key, []);
+    if (holder === undefined) {
+      this.locks.set(write.key, write);
       this.meter.completed();
       this.waited.report(0);
       this.execute(write);
     } else {
-      waiters.push(write);
+      holder.waiters ??= [];
+      holder.waiters.push(write);
       this.ctx.waiting(request.id, 'a lock');
       this.meter.queued(++this.waiting);
     }
@@ -122,12 +131,12 @@ export class Writes {
   }
 
   worked(write: Write): void {
-    if (this.open.size > 0) this.log.propose(write);
+    if (this.open > 0) this.log.propose(write);
   }
 
   committed(write: Write): void {
     const { session } = write.job.request.identity!;
-    this.open.delete(write);
+    this.open--;
     this.unlock(write);
     succeed(this.server, write.job, null);
     if (this.running.get(session) === write) this.running.delete(session);
@@ -136,24 +145,25 @@ export class Writes {
   /** All commits of this instant have been reported. */
   flushed(): void {
     while (this.ready.length > 0) this.execute(this.ready.shift()!);
-    if (this.isTicking || this.open.size === 0) return;
+    if (this.isTicking || this.open === 0) return;
     this.isTicking = true;
     this.ctx.setTimer(TICK as never, TIMEOUT_CHECK);
   }
 
   /** The node is no longer the primary. */
   resign(): void {
-    for (const { job } of this.open) this.refuse(job, unknown('the leader was deposed'));
-    this.open.clear();
+    const open = [...this.locks.values()].flatMap((holder) => [holder, ...(holder.waiters ?? [])]);
+    for (const { job } of open.sort((a, b) => a.number - b.number))
+      this.refuse(job, unknown('the leader was deposed'));
+    this.open = 0;
     this.meter.queued(0);
   }
 
-  private unlock({ key, since }: Write): void {
+  private unlock({ key, since, waiters }: Write): void {
     const { ctx, meter } = this;
     const { now } = this.server.tier.loop;
-    const waiters = this.locks.get(key)!;
     meter.held(now - since, typeof key === 'number' || typeof key === 'string' ? key : JSON.stringify(key));
-    if (waiters.length === 0) {
+    if (waiters === undefined || waiters.length === 0) {
       this.locks.delete(key);
       return;
     }
@@ -164,6 +174,8 @@ export class Writes {
     meter.completed();
     this.waited.report(now - next.since);
     ctx.waiting(next.id);
+    next.waiters = waiters;
+    this.locks.set(key, next);
     next.since = now;
     next.jobClass = undefined;
     this.ready.push(next);

@@ -99,6 +99,18 @@ export class Gauge extends Track<GaugeCell> {
     });
   }
 
+  /** Adds the use of one unit up to now, if that is a whole time within the latest cell. It then returns that cell. */
+  addInCurrent(time: Duration): GaugeCell | undefined {
+    const { now } = this.clock;
+    const isWithin = time > 0 && now - time >= this.from && now <= this.to;
+    if (!isWithin || !Number.isInteger(time) || this.listeners.length > 0) return undefined;
+    const { cell } = this;
+    cell.busy += time;
+    cell.present += time;
+    if (cell.busyMax < 1) cell.busyMax = 1;
+    return cell;
+  }
+
   private advance({ now: to }: Clock): void {
     if (to <= this.since) return;
     if (this.since >= this.from && to <= this.to && this.listeners.length === 0)

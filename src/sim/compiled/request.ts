@@ -5,7 +5,7 @@ import type { Duration, Instant } from '../../kernel/time.js';
 import type { Message, NodeId, Relayed, Reply, Request as RequestMessage } from '../../model/index.js';
 import { unknownOutcome } from '../../model/message.js';
 import type { Connection } from '../calls/connection/pool.js';
-import type { Tokens } from '../calls/identity.js';
+import type { Identity, Tokens } from '../calls/identity.js';
 import type { OutgoingRequest, Response } from '../calls/outgoing.js';
 import type { Event } from './queues.js';
 
@@ -74,12 +74,12 @@ export interface Caller {
 export class Extras {
   /** The time that is left while it travels, and the instant once it has arrived. */
   deadline: Duration | Instant | undefined = undefined;
-  /** Its session and seed, if they can matter; see `Server.needsIdentity`. */
-  identity: RequestMessage | undefined = undefined;
+  /** The request as a message, if it has an identity and has been built as one. */
+  message: RequestMessage | undefined = undefined;
   isTraced = false;
   /** Set if no call waits for it: a delivery of a broker, or work that the node has begun itself. */
   origin: RequestMessage | undefined = undefined;
-  /** Those of a direct call. It has a `call` if it has an identity. */
+  /** Those of a direct call. It has a `call` if it is sent without the identity of that call. */
   call: OutgoingRequest | undefined = undefined;
   connection: Connection | undefined = undefined;
 }
@@ -104,6 +104,8 @@ export class Request implements Packet, Event {
   /** The number of calls above it. */
   depth = 0;
   tokens: Tokens | undefined = undefined;
+  /** Its session and seed, if they can matter; see `Server.needsIdentity`. */
+  identity: (Identity & { readonly keyless?: true }) | undefined = undefined;
   /** Every step of a request without them takes its shortest path. */
   extras: Extras | undefined = undefined;
 
@@ -142,10 +144,6 @@ export class Request implements Packet, Event {
     return this.op.name;
   }
 
-  get identity(): RequestMessage | undefined {
-    return this.extras?.identity;
-  }
-
   get tracedId(): number | undefined {
     return this.extras?.isTraced ? this.id : undefined;
   }
@@ -167,12 +165,29 @@ export class Request implements Packet, Event {
 
   message(): Message {
     if (this.outcome !== undefined) return this.reply();
+    if (this.extras?.message !== undefined) return this.extras.message;
     const { from, id, f, key, value, sequence, tokens, depth } = this;
+    const { session, operationSeed } = this.identity ?? {};
     const left = this.extras?.deadline;
-    return (
-      this.identity ??
-      ({ kind: 'request', from, id, f, key, value, sequence, tokens, depth, left } as Message)
-    );
+    return {
+      kind: 'request',
+      from,
+      id,
+      f,
+      key,
+      value,
+      session,
+      sequence,
+      operationSeed,
+      tokens,
+      depth,
+      left,
+    } as Message;
+  }
+
+  /** Takes its identity from a message, which then stands for it. */
+  identifyAs(message: RequestMessage): void {
+    this.identity = this.withExtras().message = message;
   }
 
   /** Equals the reply of `ctx.respond` or `ctx.redirect`, also in the order of its fields. */

@@ -40,6 +40,8 @@ export class Route implements DirectSender {
   readonly flow: FlowRecorder;
   readonly timeout: Duration;
   line: Line | undefined = undefined;
+  /** Whether the identity of a call can matter, at its callee or further on. A fallback may lead anywhere. */
+  readonly needsIdentity: boolean;
   /** Whether the policy allows every first attempt to be direct. */
   private readonly isAlwaysDirect: boolean;
   /** Set if every first attempt goes to this node. */
@@ -79,6 +81,7 @@ export class Route implements DirectSender {
     this.from = node.id;
     this.flow = edge.flow;
     this.timeout = policy.timeout;
+    this.needsIdentity = policy.fallback.kind === 'call' || tier.needsIdentity(members[0]!, op);
     this.isDirectWithoutGates = isOpen && edge.isPlain && transport === undefined;
     this.isAlwaysDirect = this.isDirectWithoutGates && isFixed && !edge.hasGates;
     this.only =
@@ -141,7 +144,7 @@ export class Route implements DirectSender {
       calls.port.guard(ledger.inProgress, 'calls in progress');
     if (request.timeoutSeq === UNLISTED) tier.direct.add(request);
     if (now + this.timeout < timeouts.earliest) timeouts.wakeAt(now + this.timeout);
-    if (identity !== undefined) this.identify(request, identity);
+    if (identity !== undefined) this.identify(request, identity, source);
     if (this.isWatched === true) this.sent(request);
 
     if (this.mayCallItself === true || tier.tryTransmit(request) === false)
@@ -202,11 +205,15 @@ export class Route implements DirectSender {
     return this.tier.servers[this.edge.balancer.pick(this.spec)]!;
   }
 
-  private identify(request: Request, identity: Identity): void {
-    const extras = request.withExtras();
-    extras.call = callOf(request, identity);
-    if ((request.server as Endpoint).needsIdentity(this.op))
-      extras.identity = requestOf(this.edge, extras.call, request.id, this.policy, undefined);
+  /** Unless the request loses its idempotency key, it has the identity of its call. */
+  private identify(request: Request, identity: Identity, source: Request): void {
+    if (this.policy.idempotencyKeys && (identity !== source.identity || !source.identity.keyless)) {
+      request.identity = identity;
+      return;
+    }
+    const call = callOf(request, identity);
+    request.withExtras().call = call;
+    request.identifyAs(requestOf(this.edge, call, request.id, this.policy, undefined));
   }
 
   private sent(request: Request): void {
@@ -248,7 +255,7 @@ export class Route implements DirectSender {
 
   promote(request: Request): Attempt {
     const { dueAt, extras } = request;
-    const outgoing = extras?.call ?? callOf(request, undefined);
+    const outgoing = extras?.call ?? callOf(request, request.identity);
     const operation = new Operation(this.edge, this.policy, outgoing, Infinity, ended, dueAt, this.flow);
     const attempt = new Attempt(operation, 0);
     operation.tries = 1;

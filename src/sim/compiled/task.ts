@@ -195,7 +195,7 @@ export class Task extends Job implements Caller {
       this,
       request,
       request.value ?? this.value,
-      own === undefined ? own : this.identityOf(own, route.edge, op),
+      own === undefined || !route.needsIdentity ? undefined : this.identityOf(own, route.edge, op),
     );
   }
 

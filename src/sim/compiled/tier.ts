@@ -123,7 +123,7 @@ export class Tier implements Carrier {
   }
 
   release(request: Request): void {
-    request.outcome = request.seen = request.extras = undefined;
+    request.outcome = request.seen = request.identity = request.extras = undefined;
     request.next = this.free;
     this.free = request;
   }
@@ -149,8 +149,7 @@ export class Tier implements Carrier {
     request.depth = outgoing.depth;
     request.tokens = outgoing.tokens;
     if (left !== undefined) request.withExtras().deadline = left;
-    if (server.needsIdentity(request.op))
-      request.withExtras().identity = requestOf(edge, outgoing, id, policy, left);
+    if (server.needsIdentity(request.op)) request.identifyAs(requestOf(edge, outgoing, id, policy, left));
     this.transmit(edge.caller, to, request);
     return true;
   }
@@ -175,7 +174,7 @@ export class Tier implements Carrier {
     }
     extras.deadline = message.until;
     extras.isTraced = this.world.spans !== undefined;
-    if (server.needsIdentity(request.op)) extras.identity = message;
+    if (server.needsIdentity(request.op)) request.identifyAs(message);
     server.behaviour.receive(request);
   }
 

@@ -150,6 +150,13 @@ export class NodeMeter implements Meter {
 
   held(duration: Duration, key: string | number, keyClass?: string): void {
     const { now } = this.clock;
+    const cell = this.gauge.addInCurrent(duration);
+    if (cell !== undefined) this.total.keys.add(cell, now - duration, duration, key, keyClass);
+    else this.heldAcrossCells(duration, key, keyClass);
+  }
+
+  private heldAcrossCells(duration: Duration, key: string | number, keyClass?: string): void {
+    const { now } = this.clock;
     this.charge(duration);
     this.gauge.spread(now - duration, now, (cell, from, to) =>
       this.total.keys.add(cell, from, to - from, key, keyClass),
