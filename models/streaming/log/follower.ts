@@ -26,11 +26,12 @@ export function onRecords(state: State, records: Records, ctx: Ctx): void {
   const replica = waitingFor(state, records.to, ctx);
   if (replica === undefined) return;
   const { to, batches, highWatermark } = records;
+  const { kind, partition, epoch, starts, end, lastEpoch } = to;
   const cost = costOf(endOf(batches.at(-1)!) - batches[0]!.offset, ctx);
   // Advance the round now, so that a second response to a resent request is ignored.
   ctx.serve('throughput', cost, {
     kind: 'store',
-    to: { ...to, round: ++replica.round },
+    to: { kind, partition, epoch, starts, round: ++replica.round, end, lastEpoch },
     batches,
     highWatermark,
   });
