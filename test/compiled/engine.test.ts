@@ -142,6 +142,48 @@ faults: [ { at: 10ms, crash: cache/2 } ]`);
   });
 });
 
+test.each([
+  [
+    'a request without an idempotency key gets one within a cache',
+    `
+  front:
+    model: caching/cache
+    count: 2
+    params: { start: cold, partitioner: modulo }
+    calls: { front: { timeout: 10ms, fallback: call(db) }, db: { timeout: 4ms, attempts: 3 } }
+  db: { model: database, params: { service: 5ms } }
+faults: [ { at: 100ms, pause: front/1, for: 500ms } ]`,
+  ],
+  [
+    'a request that a gateway has sent to itself is its own',
+    `
+  front: { model: gateway, count: 2, params: { upstream: db }, calls: { db: { timeout: 4ms, attempts: 2, fallback: call(front) } } }
+  db: { model: database, params: { service: exponential(2ms) } }`,
+  ],
+  [
+    'proxies pass on that a message is redelivered',
+    `
+  front: { model: queue, params: { consumers: lb, maxDeliveries: 2 } }
+  lb: { model: load-balancer, params: { upstream: gw } }
+  gw: { model: gateway, params: { upstream: next } }
+  next: { model: queue, params: { consumers: worker, queueLimit: 1 } }
+  worker: { model: service, params: { operations: [ wait 30ms ] } }
+faults: [ { at: 500ms, for: 200ms, degrade: gw, loss: 1% } ]
+expect: [ lag(worker) < 1s ]`,
+  ],
+])('in both engines, %s', (_, nodes) => {
+  const read = parsed(`
+duration: 1s
+warmUp: 0s
+clients:
+  users: { target: front, balance: round-robin, idempotencyKeys: false, arrivals: constant(50/s), operations: { write: 100% }, keys: uniform(20) }
+nodes:${nodes}`);
+  expect(read.ok && compareEngines(read.scenario, '1')).toMatchObject({
+    engine: { name: 'compiled' },
+    difference: undefined,
+  });
+});
+
 test('the work of a handshake belongs to no trace in either engine', () => {
   const read = parsed(`
 duration: 500ms

@@ -78,7 +78,7 @@ const policy = (...balances: string[]) =>
             'pool(2, queueTimeout=5ms)',
             'aimd',
           ],
-          fallback: ['value(null)', 'value(7)', 'call(leaf)'],
+          fallback: ['value(null)', 'value(7)', 'call(leaf)', 'call(db)'],
           balance: [
             ...balances,
             'round-robin',

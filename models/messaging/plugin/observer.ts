@@ -205,9 +205,10 @@ class Deliveries implements Observation<readonly Flow[]> {
     const entries = this.entries.get(broker.group)!;
     const known = entries.get(messageId);
     const isFirst = isDelivery
-      ? typeof known === 'number' && !this.packer.isDelivered(known) && !deliverySlot.of(request)!.redelivered
+      ? typeof known === 'number' && !this.packer.isDelivered(known)
       : known === undefined && hasPlainBody(request);
-    if (!isFirst || request.operationSeed !== messageId) return false;
+    if (!isFirst || request.operationSeed !== messageId || deliverySlot.of(request)?.redelivered)
+      return false;
     if (this.brokerAt(broker)?.transactionOf?.(request) !== undefined) return false;
     sent.entries = entries;
     sent.packedAt = known as number | undefined;

@@ -6,10 +6,10 @@
 
 import type { Json } from '../../kernel/json.js';
 import type { Instant } from '../../kernel/time.js';
-import type { RequestSpec } from '../../model/index.js';
+import type { NodeId, RequestSpec } from '../../model/index.js';
 import type { Relayed } from '../../model/message.js';
 import type { Operation } from '../calls/edge.js';
-import { type Identity, joinTokens, type Tokens } from '../calls/identity.js';
+import { joinTokens, type Tokens } from '../calls/identity.js';
 import type { OutgoingRequest, Response } from '../calls/outgoing.js';
 import { relayedOf } from '../world/processes.js';
 import { type Caller, DEGRADED, OK, type Op, type Request } from './request.js';
@@ -21,11 +21,12 @@ export class Call implements OutgoingRequest, RequestSpec {
 
   /** @param identity that of `source` if the call passes that request on */
   constructor(
+    private readonly route: { readonly from: NodeId; readonly mayCallItself: boolean },
     readonly caller: Caller,
     readonly op: Op,
     readonly value: Json,
     readonly tokens: Tokens | undefined,
-    private readonly identity: Identity | undefined,
+    private readonly identity: Request['identity'],
     { key, sequence } = caller.source,
   ) {
     this.source = caller.source;
@@ -58,8 +59,13 @@ export class Call implements OutgoingRequest, RequestSpec {
     return this.source.extras?.deadline ?? Infinity;
   }
   get cameWithKey(): boolean | undefined {
-    const { identity } = this.source;
-    return identity === this.identity ? !identity?.keyless : undefined;
+    const { identity, source, route } = this;
+    if (identity === undefined || identity !== source.identity || source.from === route.from)
+      return undefined;
+    return !identity.keyless || route.mayCallItself;
+  }
+  get meta(): RequestSpec['meta'] {
+    return this.identity?.meta;
   }
 }
 

@@ -105,7 +105,7 @@ export class Request implements Packet, Event {
   depth = 0;
   tokens: Tokens | undefined = undefined;
   /** Its session and seed, if they can matter; see `Server.needsIdentity`. */
-  identity: (Identity & Pick<RequestMessage, 'keyless'>) | undefined = undefined;
+  identity: (Identity & Pick<RequestMessage, 'keyless' | 'meta'>) | undefined = undefined;
   /** Every step of a request without them takes its shortest path. */
   extras: Extras | undefined = undefined;
 

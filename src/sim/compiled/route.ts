@@ -55,7 +55,7 @@ export class Route implements DirectSender {
   /** Whether it is the route of a client whose policy does nothing after a timeout. */
   private readonly endsAtTimeout: boolean;
   private readonly policy: Policy;
-  private readonly mayCallItself: boolean;
+  readonly mayCallItself: boolean;
   /** What the balancer sees of a call. */
   private readonly spec: { readonly f: string; key: Json | undefined; readonly value: null };
 
@@ -121,7 +121,7 @@ export class Route implements DirectSender {
       (this.isAlwaysDirect === false || source.extras !== undefined || source.depth >= DEPTH_MAX) &&
       !this.mayBeDirect(source)
     ) {
-      calls.call(this.edge, new Call(caller, op, value, tokens, identity), ended, this.given);
+      calls.call(this.edge, new Call(this, caller, op, value, tokens, identity), ended, this.given);
       return;
     }
     const { now } = tier.loop;
@@ -205,13 +205,14 @@ export class Route implements DirectSender {
     return this.tier.servers[this.edge.balancer.pick(this.spec)]!;
   }
 
-  /** Unless the request loses its idempotency key, it has the identity of its call. */
+  /** A request shares the identity of its call, unless it has no idempotency key or passes on the `meta` of a delivery. */
   private identify(request: Request, identity: Identity, source: Request): void {
-    if (this.policy.idempotencyKeys && (identity !== source.identity || !source.identity.keyless)) {
+    const passed = identity === source.identity ? source.identity : undefined;
+    if (this.policy.idempotencyKeys && !passed?.keyless && passed?.meta === undefined) {
       request.identity = identity;
       return;
     }
-    const call = callOf(request, identity);
+    const call = this.callOf(request, identity);
     request.withExtras().call = call;
     request.identifyAs(requestOf(this.edge, call, request.id, this.policy, undefined));
   }
@@ -255,7 +256,7 @@ export class Route implements DirectSender {
 
   promote(request: Request): Attempt {
     const { dueAt, extras } = request;
-    const outgoing = extras?.call ?? callOf(request, request.identity);
+    const outgoing = extras?.call ?? this.callOf(request, request.identity);
     const operation = new Operation(this.edge, this.policy, outgoing, Infinity, ended, dueAt, this.flow);
     const attempt = new Attempt(operation, 0);
     operation.tries = 1;
@@ -276,7 +277,8 @@ export class Route implements DirectSender {
     request.caller = undefined;
     return attempt;
   }
-}
 
-const callOf = (request: Request, identity: Identity | undefined): Call =>
-  new Call(request.caller!, request.op, request.value, request.tokens, identity, request);
+  private callOf(request: Request, identity: Identity | undefined): Call {
+    return new Call(this, request.caller!, request.op, request.value, request.tokens, identity, request);
+  }
+}

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { unpackedFlow } from '../../../models/messaging/plugin/observer/packed.js';
 import { deliveries } from '../../../models/messaging/plugin/observer.js';
 import { linearizableObject } from '../../../src/analysis/check/linearizable-object.js';
+import type { MessageHistory } from '../../../src/analysis/toolkit.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import { summarise } from '../../../src/experiment/run/summary.js';
 import { resultOf } from '../../../src/plugin.js';
@@ -25,11 +26,23 @@ const SYSTEMS = {
   jobs: { model: queue, params: { consumers: worker } }
   worker: { model: service, params: { operations: [ compute 1ms ] } }
 network: { latency: exponential(1ms), loss: 2%, duplicate: 5% }`,
+  'a queue whose redeliveries a proxy publishes to another': `
+  jobs: { model: queue, params: { consumers: proxy, backoff: 10ms } }
+  proxy: { model: gateway, params: { upstream: next, limit: 55, burst: 2 } }
+  next: { model: queue, params: { consumers: worker } }
+  worker: { model: service, params: { operations: [ compute 1ms ] } }`,
   'a log with two subscriptions': `
   jobs: { model: log }
   worker: { model: consumer, params: { log: jobs } }
   other: { model: consumer, params: { log: jobs } }`,
 };
+
+/** Only whole histories follow the calls that cause a message, and those that it causes. */
+const withoutCalls = (message: MessageHistory) => ({
+  ...message,
+  origin: 0,
+  deliveries: message.deliveries.map((each) => ({ ...each, effects: undefined })),
+});
 
 test.each(Object.entries(SYSTEMS))('%s has the same messages and lags', (_, nodes) => {
   const read = parsed(`
@@ -44,7 +57,7 @@ expect: [ lag(worker) < 500ms, lag(jobs) < 1min ]`);
     const flows = resultOf(record, deliveries);
     return {
       objects: flows.flatMap(({ messages }) => messages).length,
-      messages: flows.map((flow) => unpackedFlow(flow).messages.map((each) => ({ ...each, origin: 0 }))),
+      messages: flows.map((flow) => unpackedFlow(flow).messages.map(withoutCalls)),
       evaluations: summarise(read.scenario, record, linearizableObject).evaluations,
     };
   });
