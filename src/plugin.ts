@@ -32,6 +32,7 @@ export { oneOf as pickOne } from './kernel/choose.js';
 export { greatest, groupedBy, put, sumOf } from './kernel/collect.js';
 export { drawFrom, hashOf, mix } from './kernel/hash.js';
 export { createStreams, type Stream } from './kernel/random.js';
+export { Waiting } from './kernel/waiting.js';
 export { andThen, quantityOf } from './language/arguments.js';
 export { openLoop } from './language/arrivals/index.js';
 export { mean } from './language/distributions/index.js';

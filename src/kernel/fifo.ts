@@ -1,11 +1,13 @@
 /** A first-in first-out queue with constant amortised time per operation. */
 
+import { objectList } from './collect.js';
+
 const FIRST_CAPACITY = 4;
 
 export class Fifo<T> {
   length = 0;
   /** A ring buffer whose capacity is a power of two. */
-  private items: (T | undefined)[] = [];
+  private items = objectList<T | undefined>();
   private head = 0;
 
   /** The oldest item; `undefined` if there is none. */
@@ -31,14 +33,14 @@ export class Fifo<T> {
   }
 
   clear(): void {
-    this.items = [];
+    this.items = objectList();
     this.head = 0;
     this.length = 0;
   }
 
   private grow(): void {
     const { items, head, length } = this;
-    const bigger: (T | undefined)[] = [];
+    const bigger = objectList<T | undefined>();
     for (let i = 0; i < Math.max(FIRST_CAPACITY, 2 * length); i++)
       bigger.push(i < length ? items[(head + i) & (length - 1)] : undefined);
     this.items = bigger;

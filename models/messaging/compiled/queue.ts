@@ -1,14 +1,13 @@
-/**
- * The queue in a compiled run. The broker is a large state machine with a journal, and runs unchanged. Its publishers and its
- * consumers are compiled.
- */
+/** The queue in a compiled run. A cluster, and a broker that a fault may affect, run unchanged. */
 
-import { isEmpty, type Lowering } from '../../../src/sim/compiled/index.js';
+import { isEmpty, type LoweredGroup, type Lowering } from '../../../src/sim/compiled/index.js';
 import { isPlainLag } from '../plugin/observer.js';
 import { publish } from '../plugin/publish.js';
 import { monitor } from '../queue/measures.js';
 import { start } from '../queue/node.js';
+import type { Publish } from '../queue/types.js';
 import { queue } from '../queue.js';
+import { Broker } from './broker.js';
 
 const CONSUMERS = ['consumers', 'subscribers', 'copyPer', 'dispatch', 'pull', 'heartbeatTimeout'];
 const PREFETCH = ['prefetch', 'prefetchByGroup', 'unlimitedPrefetch', 'maxUnacked', 'maxUnackedPerKey'];
@@ -23,13 +22,16 @@ const CLUSTER = ['replication', 'nodeTimeout', 'partitionHandling', 'connectTo',
 const ELECTIONS = ['electionTimeout', 'heartbeat', 'preVote', 'electionAfterCrash'];
 
 /** One node that never restarts cannot lose a message, and never reads its journal. */
-const withoutRestarts: Partial<typeof queue> = {
-  init(_durable, ctx) {
-    const state = start(ctx);
+const undisturbed: LoweredGroup = {
+  behaviourOf: (server) => new Broker(server),
+  init({ node }) {
+    const state = start(node.ctx);
     state.journal.isKept = false;
     return state;
   },
   monitor: (group) => monitor(group, false),
+  after: ({ behaviour }) => (behaviour as Broker).catchUp(),
+  on: { request: ({ behaviour }, request: Publish) => (behaviour as Broker).requested(request) },
 };
 
 export const queueLowering: Lowering = {
@@ -54,5 +56,7 @@ export const queueLowering: Lowering = {
   measures: ['done', 'wait', 'length', 'redelivered'],
   calls: [publish.name],
   acceptsExpectation: isPlainLag,
-  shorten: ({ count, isDisturbed }) => (count > 1 || isDisturbed ? undefined : withoutRestarts),
+  // A soft limit needs Raft even on one node.
+  lower: ({ softLimit }, { count, isDisturbed }) =>
+    count > 1 || isDisturbed || softLimit ? undefined : undisturbed,
 };

@@ -11,6 +11,7 @@ import {
   type Channel,
   type Message,
   type NodeId,
+  objectList,
   type Reply,
   type Request,
   SECOND,
@@ -23,6 +24,7 @@ import {
   type ObservedGroup,
   type ObservedRun,
   put,
+  Waiting,
 } from '../../../src/plugin.js';
 import { deduplicated, KEY_IGNORED } from '../../kit/idempotency.js';
 import {
@@ -51,14 +53,24 @@ export const forbidsDuplicates = (expectation: object): boolean =>
 export const isPlainLag = ({ kind, source }: { readonly kind?: string; readonly source?: string }): boolean =>
   kind === 'lag' && source === undefined;
 
+/** The part that a node plays. */
+interface Part {
+  /** Set for a broker. */
+  readonly trait: ReturnType<typeof brokerTrait.of>;
+  /** Those of its group, if that is followed. */
+  readonly entries: OpenEntries | undefined;
+  /** Stands for its name in packed messages. */
+  number: number | undefined;
+}
+
 class Deliveries implements Observation<readonly Flow[]> {
   /** The messages of each broker and the writes of each source, by id. */
   private readonly entries = new Map<ObservedGroup, OpenEntries>();
   private readonly packer = new Packer();
-  /** The trait of each node that has been seen, or `null` if it is no broker. */
-  private readonly brokers: (ReturnType<typeof brokerTrait.of> | null)[] = [];
+  /** By node id. */
+  private readonly parts = objectList<Part | undefined>();
   /** Requests without a response, by id. */
-  private readonly open = new Map<number, Seen | Sent>();
+  private readonly open = new Waiting<Seen | Sent>();
   /** The publishes and deliveries of each transaction that has not been committed. */
   private readonly uncommitted = new Map<string, Seen[]>();
   /** The consumer nodes whose work on a message has led to a publish. */
@@ -103,7 +115,7 @@ class Deliveries implements Observation<readonly Flow[]> {
   }
 
   received(node: Node, { id }: Request): void {
-    const open = this.open.get(id);
+    const open = this.open.find(id);
     if (open?.receiver !== node) return;
     const seen = open instanceof Sent && open.receipts === 0 ? open : this.seen(id)!;
     const transfer = seen instanceof Sent ? seen : seen.transfer;
@@ -128,7 +140,7 @@ class Deliveries implements Observation<readonly Flow[]> {
 
   finish(faults: readonly FaultRecord[]): readonly Flow[] {
     const calmSince = faults.reduce((last, { to, settledAt = to }) => Math.max(last, to, settledAt), 0);
-    const open = Array.from(this.open.keys(), (id) => this.seen(id)!);
+    const open = this.open.all().map(({ id }) => this.seen(id)!);
     const inProgress = open.filter(({ transfer, receiver, incarnation }) => {
       if (transfer.response !== undefined) return false;
       if (transfer.receipts > 0) return receiver.incarnation === incarnation;
@@ -169,7 +181,8 @@ class Deliveries implements Observation<readonly Flow[]> {
     const { request, result } = event;
     if (result === undefined) {
       // The consumer reuses the id, also after a crash.
-      if (this.seen(request.id) !== undefined) this.open.delete(request.id);
+      const earlier = this.seen(request.id);
+      if (earlier !== undefined) this.open.remove(earlier);
       this.requested(broker, consumer, request);
       this.received(consumer, request);
     } else if (result.ok) this.replied({ id: request.id, status: 'ok' });
@@ -184,7 +197,7 @@ class Deliveries implements Observation<readonly Flow[]> {
   private requested(sender: Node, receiver: Node, request: Request): void {
     const { id, operationSeed } = request;
     // A request that is forwarded unchanged remains one transfer.
-    if (this.open.has(id)) return;
+    if (this.open.find(id) !== undefined) return;
     const isDelivery = this.isDelivery(sender, receiver, request);
     const isPublish = this.isPublish(sender, receiver, request);
     // Other requests matter only for tracing a message back to the write that caused it.
@@ -202,34 +215,51 @@ class Deliveries implements Observation<readonly Flow[]> {
   private defer(sent: Sent, isDelivery: boolean): boolean {
     const { request, messageId } = sent;
     const broker = isDelivery ? sent.sender : sent.receiver;
-    const entries = this.entries.get(broker.group)!;
-    const known = entries.get(messageId);
+    const { entries, trait } = this.partOf(broker);
+    const place = entries!.placeOf(messageId);
+    const known = entries!.values[place];
     const isFirst = isDelivery
       ? typeof known === 'number' && !this.packer.isDelivered(known)
       : known === undefined && hasPlainBody(request);
     if (!isFirst || request.operationSeed !== messageId || deliverySlot.of(request)?.redelivered)
       return false;
-    if (this.brokerAt(broker)?.transactionOf?.(request) !== undefined) return false;
+    if (trait?.transactionOf?.(request) !== undefined) return false;
     sent.entries = entries;
+    sent.place = place;
     sent.packedAt = known as number | undefined;
-    entries.set(messageId, sent);
-    this.open.set(request.id, sent);
+    entries!.values[place] = sent;
+    this.open.add(sent);
     return true;
   }
 
-  private packDeferred({ request, sender, receiver, messageId, sent, entries, packedAt }: Sent): void {
+  private packDeferred(open: Sent): void {
+    const { request, sender, receiver, sent, entries, place, packedAt } = open;
     const { packer } = this;
     const index = packedAt ?? packer.begin(request, this.topicOf(receiver, request));
-    packer.write(index, packedAt === undefined ? 0 : 1, sender.name, receiver.name, sent, this.now());
-    entries!.set(messageId, index);
-    this.open.delete(request.id);
+    packer.write(
+      index,
+      packedAt === undefined ? 0 : 1,
+      this.numberOf(sender),
+      this.numberOf(receiver),
+      sent,
+      this.now(),
+    );
+    entries!.values[place] = index;
+    this.open.remove(open);
+  }
+
+  private numberOf(node: Node): number {
+    const part = this.partOf(node);
+    part.number ??= this.packer.numberOf(node.name);
+    return part.number;
   }
 
   /** Returns an open request. If it has been deferred, it is tracked from now on. */
   private seen(id: number): Seen | undefined {
-    const open = this.open.get(id);
+    const open = this.open.find(id);
     if (!(open instanceof Sent)) return open;
-    open.entries!.set(open.messageId, open.packedAt);
+    open.entries!.values[open.place] = open.packedAt;
+    this.open.remove(open);
     const seen = this.track(open);
     seen.transfer.receipts = open.receipts;
     seen.incarnation = open.incarnation;
@@ -259,6 +289,7 @@ class Deliveries implements Observation<readonly Flow[]> {
         ? furtherEffectsOf(parent.cause!, receiver)
         : undefined;
     const seen: Seen = {
+      id,
       transfer,
       receiver,
       incarnation: -1,
@@ -280,7 +311,7 @@ class Deliveries implements Observation<readonly Flow[]> {
           }
         : undefined,
     };
-    this.open.set(id, seen);
+    this.open.add(seen);
     if (delivered) delivered.deliveries = appended(delivered.deliveries, transfer);
     const transaction = this.brokerAt(isDelivery ? sender : receiver)?.transactionOf?.(request);
     if (transaction !== undefined)
@@ -302,7 +333,7 @@ class Deliveries implements Observation<readonly Flow[]> {
   }
 
   private replied({ id, status, error, duplicated }: Omit<Reply, 'kind' | 'value'>): void {
-    const open = this.open.get(id);
+    const open = this.open.find(id);
     if (open === undefined) return;
     const isPlain = status === 'ok' && error === undefined && !duplicated && this.position < POSITIONS_MAX;
     if (isPlain && open instanceof Sent && open.receipts === 1) {
@@ -313,7 +344,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     const { transfer, effect } = seen;
     // Keep tracking the request if another response may follow. A connection reset can arrive before the real
     // response, and a duplicated request receives two responses.
-    if (duplicated !== true && status !== 'unknown') this.open.delete(id);
+    if (duplicated !== true && status !== 'unknown') this.open.remove(seen);
     if (transfer.status === 'ok') return;
     transfer.response = this.now();
     transfer.status = status;
@@ -359,9 +390,15 @@ class Deliveries implements Observation<readonly Flow[]> {
       ignoredKeys.set(name, (ignoredKeys.get(name) ?? 0) + 1);
   }
 
-  private brokerAt({ id, group }: Node) {
-    this.brokers[id] ??= brokerTrait.of(group.model) ?? null;
-    return this.brokers[id] ?? undefined;
+  private partOf({ id, group }: Node): Part {
+    const { parts } = this;
+    while (parts.length <= id) parts.push(undefined);
+    parts[id] ??= { trait: brokerTrait.of(group.model), entries: this.entries.get(group), number: undefined };
+    return parts[id];
+  }
+
+  private brokerAt(node: Node) {
+    return this.partOf(node).trait;
   }
 
   private topicOf(receiver: Node, { f }: Request): string | undefined {
@@ -378,7 +415,7 @@ class Deliveries implements Observation<readonly Flow[]> {
 
   private isPublish(sender: Node, receiver: Node, request: Request): boolean {
     const { f } = request;
-    if (sender.group === receiver.group || !this.entries.has(receiver.group)) return false;
+    if (sender.group === receiver.group || this.partOf(receiver).entries === undefined) return false;
     const broker = this.brokerAt(receiver);
     if (broker === undefined) return !this.run.kinds.isRead(f);
     const { publishes, commands } = broker;

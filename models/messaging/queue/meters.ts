@@ -85,26 +85,28 @@ export function countEffects(
   }
 }
 
+const NONE: Queue['subscriptions'] = [];
+
 /** `state` is the leader's state, or `undefined` on a follower. Slot usage is reported for the fullest subscription. */
 export function reportLengths({ queues, slots }: QueueMeters, state: Queue | undefined): void {
+  const subscriptions = state === undefined ? NONE : state.subscriptions;
   for (let keyClass = 0; keyClass < queues.length; keyClass++) {
     let length = 0;
-    for (const { waiting } of state?.subscriptions ?? []) length += waiting[keyClass]!;
+    for (let i = 0; i < subscriptions.length; i++) length += subscriptions[i]!.waiting[keyClass]!;
     queues[keyClass]!.queued(length);
   }
   if (slots === undefined) return;
   let fullest = 0;
-  for (const { consumers, index } of state?.subscriptions ?? []) {
-    let taken = 0;
-    let present = 0;
-    for (const { outstanding, prefetch } of consumers) {
-      taken += outstanding.size;
-      present += prefetch;
+  for (let i = 0; i < subscriptions.length; i++) {
+    const { consumers, taken } = subscriptions[i]!;
+    if (taken === 0) continue;
+    let limit = slots.bySubscription[i]!;
+    if (slots.changesSize) {
+      limit = 0;
+      for (let k = 0; k < consumers.length; k++) limit += consumers[k]!.prefetch;
+      limit = Math.min(limit, state!.setup.params.maxUnacked);
     }
-    const limit = slots.changesSize
-      ? Math.min(present, state!.setup.params.maxUnacked)
-      : slots.bySubscription[index]!;
-    if (taken > 0) fullest = Math.max(fullest, taken / limit);
+    fullest = Math.max(fullest, taken / limit);
   }
   slots.meter.inUse(fullest * slots.capacity);
 }

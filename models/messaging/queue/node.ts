@@ -1,6 +1,6 @@
 /** Starts a broker node, and performs the work that is due after each event. */
 
-import { Fifo, type NodeId, type NodeView, SECOND } from '../../../src/model/index.js';
+import { Fifo, type NodeId, type NodeView, objectList, SECOND } from '../../../src/model/index.js';
 import { changesSize } from '../../kit/changing.js';
 import { noWrites } from '../../kit/group-commit.js';
 import { checkConsumers, updateChannels } from './channels.js';
@@ -61,8 +61,8 @@ export function start(ctx: Ctx): State {
     tickAt: Infinity,
     deadTarget: params.deadLetters[0],
     deadOverdue: 0,
-    applied: [],
-    confirmed: [],
+    applied: objectList(),
+    confirmed: objectList(),
     orphans: [],
     deaf: new Set(),
   };

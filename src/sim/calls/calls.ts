@@ -9,6 +9,7 @@
 import { isAbort } from '../../kernel/error-code.js';
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Duration, Instant } from '../../kernel/time.js';
+import { Waiting } from '../../kernel/waiting.js';
 import type { Failure, Message, NodeId, Reply, Request, RequestSpec } from '../../model/message.js';
 import { CONNECT } from '../../model/message.js';
 import type { Cause, Policy } from '../../model/policy.js';
@@ -26,7 +27,6 @@ import { CANCEL, choose, chooseAfterRedirect, oneWayRequest, requestOf } from '.
 import { RETRY_PAUSE, retryOrHedge, sendHedge } from './retry.js';
 import { endUnsent, releaseSlots, takeSlots } from './slots.js';
 import { Timeouts } from './timeouts.js';
-import { Waiting } from './waiting.js';
 
 /** Maximum number of redirects; after that, the attempt waits for its timeout. */
 const HOPS_MAX = 1000;
@@ -35,7 +35,7 @@ export const DEPTH_MAX = 100;
 const TOO_DEEP = `calls are nested more than ${DEPTH_MAX} deep, probably in a cycle`;
 
 export class Calls implements Engine {
-  readonly waiting = new Waiting();
+  readonly waiting = new Waiting<Attempt>();
   readonly ledger = new Ledger(this);
   /** Set in a compiled run. It carries the requests that it can, and keeps the tokens of their calls itself. */
   carrier: Carrier | undefined = undefined;

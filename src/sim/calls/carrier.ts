@@ -1,9 +1,9 @@
 /** What the call engine knows of the compiled tier; see `sim/compiled/tier.ts` and `direct.ts`. */
 
 import type { Duration } from '../../kernel/time.js';
+import type { Waiting } from '../../kernel/waiting.js';
 import type { NodeId } from '../../model/index.js';
 import type { Attempt } from './edge.js';
-import type { Waiting } from './waiting.js';
 
 export interface Carrier {
   /** The number of requests and branches that a compiled node has in progress. */
@@ -22,7 +22,7 @@ export interface Carrier {
 
 /** Where the attempts that wait for a reply are. */
 export interface UnderWay {
-  readonly waiting: Waiting;
+  readonly waiting: Waiting<Attempt>;
   readonly nextId: number;
   readonly carrier: Carrier | undefined;
 }

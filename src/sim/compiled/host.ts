@@ -26,10 +26,11 @@ export class Host {
     return lowered === undefined || lowered.generalStations?.includes(name) ? undefined : Station;
   }
 
-  model({ name, params, price }: HostedGroup, { model, lower, shorten }: Lowering, use: GroupUse): AnyModel {
-    if (lower === undefined) return { ...model, ...shorten?.(use) };
+  model({ name, params, price }: HostedGroup, { model, lower }: Lowering, use: GroupUse): AnyModel {
+    const lowered = lower?.(params, use);
+    if (lowered === undefined) return model;
     const { tier } = this;
-    const { behaviourOf, monitor, init, after, on = {} } = put(this.groups, name, lower(params, use));
+    const { behaviourOf, monitor, init, after, on = {} } = put(this.groups, name, lowered);
     const isBilled = (price?.request ?? price?.execution) !== undefined;
     const serverOf = ({ self }: { readonly self: number }) => tier.servers[self] as Server;
     const handlers = Object.entries(on).map(([kind, handle]) => [
@@ -48,8 +49,8 @@ export class Host {
       },
       on: {
         ...model.on,
-        ...Object.fromEntries(handlers),
         request: (_state, request, ctx) => tier.adopt(request as RequestMessage, ctx.self),
+        ...Object.fromEntries(handlers),
       },
     };
   }

@@ -8,10 +8,13 @@ export { withField } from '../../kernel/collect.js';
 export { isZero } from '../../language/distributions/index.js';
 export type { Response } from '../calls/outgoing.js';
 export type { OperationSteps } from '../steps/compile.js';
+export { NodeContext } from '../world/context.js';
 export { BACKLOG_MAX } from '../world/guards.js';
 export type { Reporter } from '../world/measures.js';
 export { byIndex, itemAt, putAt } from './by-index.js';
 export { relayed } from './call.js';
+export { Courier } from './courier.js';
+export { promote } from './direct.js';
 export type { Chore, Job, Jobs } from './job.js';
 export { Action } from './loop.js';
 export { isEmpty, type LoweredGroup, type Lowering } from './lowering.js';
@@ -24,7 +27,7 @@ export {
   type Op,
   type Outcome,
   type Packet,
-  type Request,
+  Request,
   unknown,
 } from './request.js';
 export type { Behaviour, Server } from './server.js';

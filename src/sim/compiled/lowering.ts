@@ -25,10 +25,8 @@ export interface Lowering {
   readonly calls?: readonly string[];
   /** Whether an expectation of the family can be checked, if observers see only the messages of models that run unchanged. */
   acceptsExpectation?(data: object): boolean;
-  /** Called for each group of a run. Without it, the model runs unchanged, and its requests and replies travel as messages. */
-  lower?(params: Settings, use: GroupUse): LoweredGroup;
-  /** Parts of a model that runs unchanged, which do less work for the same result. */
-  shorten?(use: GroupUse): Partial<AnyModel> | undefined;
+  /** Called for each group of a run. Without a result, the model runs unchanged, and its requests and replies travel as messages. */
+  lower?(params: Settings, use: GroupUse): LoweredGroup | undefined;
 }
 
 export interface GroupUse {

@@ -79,6 +79,8 @@ export class Extras {
   isTraced = false;
   /** Set if no call waits for it: a delivery of a broker, or work that the node has begun itself. */
   origin: RequestMessage | undefined = undefined;
+  /** Set if the reply to `origin` goes back through it; see `courier.ts`. */
+  courier: { responded(origin: RequestMessage, request: Request): void } | undefined = undefined;
   /** Those of a direct call. It has a `call` if it is sent without the identity of that call. */
   call: OutgoingRequest | undefined = undefined;
   connection: Connection | undefined = undefined;
@@ -142,6 +144,10 @@ export class Request implements Packet, Event {
 
   get f(): string {
     return this.op.name;
+  }
+
+  get operationSeed(): number {
+    return this.identity!.operationSeed;
   }
 
   get tracedId(): number | undefined {

@@ -56,6 +56,8 @@ export class Route implements DirectSender {
   private readonly endsAtTimeout: boolean;
   private readonly policy: Policy;
   readonly mayCallItself: boolean;
+  /** Whether its requests need `Tier.transmit`, whatever the state of the network. */
+  private readonly isChecked: boolean;
   /** What the balancer sees of a call. */
   private readonly spec: { readonly f: string; key: Json | undefined; readonly value: null };
 
@@ -103,6 +105,7 @@ export class Route implements DirectSender {
       policy.fallback.kind === 'none';
     this.policy = policy;
     this.mayCallItself = group === node.group;
+    this.isChecked = this.mayCallItself || !tier.adopts(members[0]!);
     this.spec = { f: op.name, key: undefined, value: null };
   }
 
@@ -147,7 +150,7 @@ export class Route implements DirectSender {
     if (identity !== undefined) this.identify(request, identity, source);
     if (this.isWatched === true) this.sent(request);
 
-    if (this.mayCallItself === true || tier.tryTransmit(request) === false)
+    if (this.isChecked === true || tier.tryTransmit(request) === false)
       tier.transmit(this.from, request.server.id, request);
   }
 

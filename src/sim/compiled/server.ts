@@ -24,6 +24,11 @@ export interface Behaviour extends Owner {
   receive(request: Request): void;
   /** Whether the session or the seed of such a request can matter, here or further downstream. */
   needsIdentity(op: Op): boolean;
+  /**
+   * Set if observers must see the node's requests and replies. One of them is about to be sent, and travels as a message if this
+   * returns false. The model's own handler gets such requests.
+   */
+  departs?(request: Request): boolean;
 }
 
 const firstOf = (callee: Callee): NodeId => (typeof callee === 'number' ? callee : callee[0]!);
@@ -37,7 +42,7 @@ export class Server implements Endpoint {
   private cell: GaugeCell | undefined = undefined;
   private epoch = -1;
   /** Whether a price or an autoscaler needs each request and its response. An autoscaler says so when it starts. */
-  private isWatched = false;
+  isWatched = false;
   /** The ids of its group. */
   private readonly firstMember: NodeId;
   private readonly lastMember: NodeId;
@@ -147,6 +152,11 @@ export class Server implements Endpoint {
   private noteResponse(request: Request): boolean {
     const { node, tier } = this;
     const origin = request.extras?.origin;
+    if (origin !== undefined && request.extras!.courier !== undefined) {
+      request.extras!.courier.responded(origin, request);
+      tier.release(request);
+      return false;
+    }
     if (origin !== undefined) {
       tier.openIds.delete(origin.id);
       const outcome = request.outcome!;

@@ -20,13 +20,13 @@ import type { World } from '../world/world.js';
 import { byIndex, itemAt, putAt } from './by-index.js';
 import { DirectCalls, promote } from './direct.js';
 import { Action, type Loop } from './loop.js';
-import { type Op, type Packet, Request, type Sender } from './request.js';
+import { type Extras, type Op, type Packet, Request, type Sender } from './request.js';
 
 /** What the tier needs of a compiled node; see `server.ts`. */
 export type Endpoint = Request['server'] & {
   needsIdentity(op: Op): boolean;
   readonly tasks: number;
-  readonly behaviour: { receive(request: Request): void };
+  readonly behaviour: { receive(request: Request): void; departs?(request: Request): boolean };
 };
 
 /** The run has met something that only the general engine can do, and must begin again there. */
@@ -154,8 +154,14 @@ export class Tier implements Carrier {
     return true;
   }
 
+  /** Whether a node takes over the requests that arrive as messages. */
+  adopts(node: NodeId): boolean {
+    const server = this.servers[node];
+    return server !== undefined && server.behaviour.departs === undefined;
+  }
+
   /** Takes over a request that has arrived as a message. */
-  adopt(message: RequestMessage, to: NodeId): void {
+  adopt(message: RequestMessage, to: NodeId, courier?: Extras['courier']): void {
     const server = this.servers[to]!;
     const request = this.take(this.engineAt(message.from), server, this.op(message.name ?? message.f));
     const extras = request.withExtras();
@@ -168,8 +174,13 @@ export class Tier implements Carrier {
     // The call engine gives each request a depth.
     if (message.depth === undefined) {
       extras.origin = message;
+      extras.courier = courier;
       // The general engine keeps slots and tokens by id, so two such requests share them there.
-      if (message.from !== to && this.openIds.size === this.openIds.add(message.id).size)
+      if (
+        courier === undefined &&
+        message.from !== to &&
+        this.openIds.size === this.openIds.add(message.id).size
+      )
         this.giveUp('a message that is sent again while it is being handled');
     }
     extras.deadline = message.until;
@@ -213,12 +224,17 @@ export class Tier implements Carrier {
     if (
       from === to ||
       request.extras?.isTraced === true ||
-      ((this.isLossy === true || this.network.rules.length > 0) && this.network.mayDisturb(from, to))
+      this.mayDisturb(from, to) ||
+      (request.server as Endpoint).behaviour.departs?.(request) === false
     ) {
       promote(request);
       this.world.send(from, to, request.message());
       this.release(request);
     } else this.loop.afterLatency(this.latencyOf(from, to, request), request);
+  }
+
+  mayDisturb(from: NodeId, to: NodeId): boolean {
+    return (this.isLossy === true || this.network.rules.length > 0) && this.network.mayDisturb(from, to);
   }
 
   /** Sends a message of a model's own protocol, on a link that no fault affects. */

@@ -5,9 +5,9 @@
  * gives up changes nothing, because the work continues.
  */
 import { sumOf } from '../../kernel/collect.js';
+import { Waiting } from '../../kernel/waiting.js';
 import type { NodeId, Request } from '../../model/message.js';
 import type { Calls } from '../calls/calls.js';
-import { Waiting } from '../calls/waiting.js';
 import type { Node } from '../world/node.js';
 import type { HeldWorkHooks } from '../world/observer.js';
 

@@ -1,8 +1,8 @@
 /** Traces visits. A visit is the server span of a request, from its arrival at a node to the response. */
 
 import type { Instant } from '../../kernel/time.js';
+import { Waiting } from '../../kernel/waiting.js';
 import type { CallResult, Message, NodeId, Reply, Request } from '../../model/message.js';
-import { Waiting } from '../calls/waiting.js';
 import type { Node } from '../world/node.js';
 import type { RequestObserver } from '../world/observer.js';
 import type { WorldView } from '../world/options.js';

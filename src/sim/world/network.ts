@@ -143,7 +143,7 @@ export class Network {
   transfers: Transfers | undefined = undefined;
   /** The number of messages that are being transferred. */
   private transferring = 0;
-  private readonly lastArrival = new Map<number, Instant>();
+  private readonly lastArrival = new Map<number, { at: Instant }>();
   /** The fixed latency for the fast path in `send`, or -1 if the network is not simple enough for that path. */
   readonly always: Duration;
 
@@ -443,12 +443,18 @@ export class Network {
     let at = kernel.now + latency + this.distance(from, to);
     if (link.order === 'fifo') {
       // Keep arrivals at least 1 ns apart, so that they stay in order even if simultaneous events are shuffled.
-      const pair = from * PAIR + to;
-      at = put(this.lastArrival, pair, Math.max(at, (this.lastArrival.get(pair) ?? -1) + 1));
+      const last = this.lastArrivalOf(from, to);
+      at = last.at = Math.max(at, last.at + 1);
     }
     this.port.trace?.(from, to, message, at, 'delivered');
     kernel.post(at, this.port.deliver, to, from, message);
     if (overrides !== undefined) for (const each of overrides) each.arrives = Math.max(each.arrives, at);
+  }
+
+  /** The arrival of the last message between two nodes that was kept in order. */
+  lastArrivalOf(from: NodeId, to: NodeId): { at: Instant } {
+    const pair = from * PAIR + to;
+    return this.lastArrival.get(pair) ?? put(this.lastArrival, pair, { at: Number.NEGATIVE_INFINITY });
   }
 
   private linkOf(from: NodeId, to: NodeId, message: Message): CompiledLink {

@@ -16,7 +16,7 @@ const PAUSE_MIN: Duration = 200 * MILLISECOND;
 const PAUSE_MAX: Duration = 120 * SECOND;
 
 /** One direction of a connection. */
-interface Pipe {
+export interface Pipe {
   readonly from: NodeId;
   readonly to: NodeId;
   /** Whether the receiver has called `connect`. If so, it is notified with `connected` and `disconnected` messages. */
@@ -114,7 +114,7 @@ export class Pipes {
     }
   }
 
-  private pipe(from: NodeId, to: NodeId): Pipe {
+  pipe(from: NodeId, to: NodeId): Pipe {
     const pipes = this.pipes.get(from) ?? put(this.pipes, from, new Map<NodeId, Pipe>());
     return pipes.get(to) ?? put(pipes, to, { from, to, watched: false, blocked: undefined, pause: 0 });
   }

@@ -10,6 +10,7 @@ import type { FlowRecorder } from '../../analysis/record/flow.js';
 import type { Gauge } from '../../analysis/record/gauge.js';
 import { put } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
+import { Waiting } from '../../kernel/waiting.js';
 import { isSuccess } from '../../model/control-plane.js';
 import { enqueues } from '../../model/extensions.js';
 import { type CallResult, CONNECT, type Reply, type Request, unknownOutcome } from '../../model/message.js';
@@ -23,6 +24,14 @@ type WorkPort = Pick<WorldCore, 'spans' | 'observers' | 'lineage' | 'recorder'>;
 interface OwnWorkHooks {
   began(node: Node, request: Request): void;
   ended(request: Request, isOk: boolean): void;
+}
+
+interface Job {
+  readonly id: number;
+  readonly node: Node;
+  readonly flow: FlowRecorder;
+  readonly since: Instant;
+  readonly count: number;
 }
 
 export class Work {
@@ -45,11 +54,9 @@ export class Work {
   private readonly gauges: (Gauge | undefined)[] = [];
   private readonly flows = new Map<string, FlowRecorder>();
   private readonly edges = new Map<Node['group'], Map<Node['group'], FlowRecorder>>();
-  /** The work of consumers that is in progress: what nodes have begun themselves, and deliveries by their id. */
-  private readonly jobs = new Map<
-    Request | number,
-    { readonly node: Node; readonly since: Instant; readonly count: number }
-  >();
+  /** The work of consumers that is in progress: deliveries, and what nodes have begun themselves. */
+  private readonly deliveries = new Waiting<Job>();
+  private readonly ownJobs = new Map<Request, Job>();
 
   constructor(private readonly world: WorkPort) {}
 
@@ -66,12 +73,13 @@ export class Work {
   /** A model delivers or forwards a request with `ctx.send`, so that the call engine does not see it. */
   sent(sender: Node, node: Node, request: Request): void {
     if (request.from === sender.id) this.world.spans?.calls.notifies(sender.id, request, request.id);
-    const flows =
-      this.edges.get(sender.group) ?? put(this.edges, sender.group, new Map<Node['group'], FlowRecorder>());
-    const flow =
-      flows.get(node.group) ??
-      put(flows, node.group, this.world.recorder.flow('edge', sender.group.name, node.group.name));
-    flow.sentOneWay();
+    this.edgeOf(sender, node).sentOneWay();
+  }
+
+  /** The flow of such requests. */
+  edgeOf({ group: from }: Node, { group: to }: Node): FlowRecorder {
+    const flows = this.edges.get(from) ?? put(this.edges, from, new Map<Node['group'], FlowRecorder>());
+    return flows.get(to) ?? put(flows, to, this.world.recorder.flow('edge', from.name, to.name));
   }
 
   /** Work reaches a node, which may be unable to take it. `count` is 0 if it comes from the same group. */
@@ -86,7 +94,7 @@ export class Work {
   /** A request from the network reaches its handler. */
   received(node: Node, request: Request): void {
     this.world.observers?.received(node, request);
-    if (isConsumed(node, request)) this.beginJob(node, request.id, 1);
+    if (isConsumed(node, request)) this.deliveryOf(node, request);
     if (this.isCountedDelivery(node, request)) this.open.set(request.id, { node, count: 1 });
     this.began(node, request, 1);
   }
@@ -96,7 +104,8 @@ export class Work {
     if (request.from !== node.ctx.self || request.id >= 0)
       throw new Error('ctx.begin needs a request from this node, with a negative id');
     this.arrived(node, request, request.items ?? 1);
-    this.beginJob(node, request, request.items ?? 1);
+    if (!this.ownJobs.has(request))
+      this.ownJobs.set(request, this.beginJob(node, request, request.items ?? 1));
     const by = node.failing.length === 0 ? undefined : failureOf(node, true);
     this.world.observers?.beganOwn(node, request);
     this.world.lineage?.beganOwn(node, request);
@@ -120,7 +129,7 @@ export class Work {
     if (status !== 'fail') node.gc?.ended(request.items ?? 1);
     this.countUnawaited(request.id, status, request.items ?? 1);
     this.own?.ended(request, isSuccess(status));
-    this.endJob(request, result.ok || isSuccess(status) ? undefined : String(result.error ?? 'rejected'));
+    this.endOwnJob(request, result.ok || isSuccess(status) ? undefined : String(result.error ?? 'rejected'));
     spans?.requests.endedOwn(node, request.id, result);
     observers?.endedOwn(node, request);
     lineage?.endedOwn(request, isSuccess(status));
@@ -131,11 +140,12 @@ export class Work {
   /** The node sends the response to a request, or a fault sends an error in its place. */
   responded(node: Node, request: Request, response: Reply['status'], error?: string): void {
     const status = outcomeOf(request, response);
-    if (isConsumed(node, request)) {
-      // A fault may have failed the delivery before it reached its handler.
-      this.beginJob(node, request.id, 1);
-      this.endJob(request.id, isSuccess(status) ? undefined : String(error ?? 'rejected'));
-    }
+    // A fault may have failed the delivery before it reached its handler.
+    if (isConsumed(node, request))
+      this.endDelivery(
+        this.deliveryOf(node, request),
+        isSuccess(status) ? undefined : String(error ?? 'rejected'),
+      );
     const { responses } = node.group;
     this.held?.release(request.id);
     if (this.sessions !== undefined && status === 'ok') this.sessions.responded(node, request);
@@ -155,7 +165,8 @@ export class Work {
   /** The process of a node has ended, for whatever reason. All work that it had in progress has failed. */
   crashed(node: Node): void {
     this.gauges[node.id]?.set(0);
-    for (const [request, job] of this.jobs) if (job.node === node) this.endJob(request, 'the process ended');
+    for (const job of this.deliveries.all()) if (job.node === node) this.endDelivery(job, ENDED);
+    for (const [request, job] of this.ownJobs) if (job.node === node) this.endOwnJob(request, ENDED);
     this.held?.crashed(node);
     this.world.lineage?.crashed(node);
     for (const [id, each] of this.open)
@@ -164,22 +175,34 @@ export class Work {
 
   /** Records the jobs that are in progress at the end of the run. */
   recordUnfinished(): void {
-    for (const { node, since, count } of this.jobs.values()) this.flowOf(node).unfinished(since, count);
+    for (const { flow, since, count } of [...this.deliveries.all(), ...this.ownJobs.values()])
+      flow.unfinished(since, count);
   }
 
-  private beginJob(node: Node, request: Request | number, count: number): void {
-    if (this.jobs.has(request)) return;
+  private beginJob(node: Node, { id }: Request, count: number): Job {
     const since = this.world.recorder.clock.now;
-    this.jobs.set(request, { node, since, count });
-    this.flowOf(node).count(since, 'due', count);
+    const flow = this.flowOf(node);
+    flow.count(since, 'due', count);
+    return { id, node, flow, since, count };
   }
 
-  private endJob(request: Request | number, error: string | undefined): void {
-    const job = this.jobs.get(request);
-    if (job === undefined) return;
-    this.jobs.delete(request);
-    if (error === undefined) this.flowOf(job.node).succeeded(job.since, false, job.count);
-    else this.flowOf(job.node).failed(job.since, error, job.count);
+  /** Begins the job of a delivery, unless it has begun. */
+  private deliveryOf(node: Node, request: Request): Job {
+    const known = this.deliveries.find(request.id);
+    if (known !== undefined) return known;
+    const job = this.beginJob(node, request, 1);
+    this.deliveries.add(job);
+    return job;
+  }
+
+  private endDelivery(job: Job, error: string | undefined): void {
+    this.deliveries.remove(job);
+    endJob(job, error);
+  }
+
+  private endOwnJob(request: Request, error: string | undefined): void {
+    const job = this.ownJobs.get(request);
+    if (job !== undefined && this.ownJobs.delete(request)) endJob(job, error);
   }
 
   private flowOf({ group: { name } }: Node): FlowRecorder {
@@ -207,6 +230,13 @@ export class Work {
     node.gc?.began(count);
     node.group.responses?.received(node.id, request);
   }
+}
+
+const ENDED = 'the process ended';
+
+function endJob({ flow, since, count }: Job, error: string | undefined): void {
+  if (error === undefined) flow.succeeded(since, false, count);
+  else flow.failed(since, error, count);
 }
 
 const isDelivery = ({ parent, meta }: Request): boolean =>

@@ -1,11 +1,13 @@
+import { objectList } from '../../../../src/model/index.js';
+
 /** Values by a whole number below 2^53, in the order in which they were added. It takes half the memory of a `Map`. */
 export class IdTable<Value> {
   /**
    * @param slots a hash table with linear probing, which is at most half full. It holds positions in the lists, plus 1.
    */
   constructor(
-    readonly values: Value[] = [],
-    private readonly ids: number[] = [],
+    readonly values = objectList<Value>(),
+    private readonly ids = [Number.NaN].slice(1),
     private slots = new Int32Array(16),
   ) {}
 
@@ -15,11 +17,22 @@ export class IdTable<Value> {
   }
 
   set(id: number, value: Value): void {
+    this.values[this.placeOf(id)] = value;
+  }
+
+  /** The index of an id in `values`. A new id is added, and the caller must give it a value. */
+  placeOf(id: number): number {
     const { ids } = this;
     const slot = this.slotOf(id);
-    if (this.slots[slot] === 0) this.slots[slot] = ids.push(id);
-    this.values[this.slots[slot]! - 1] = value;
-    if (2 * ids.length <= this.slots.length) return;
+    if (this.slots[slot] !== 0) return this.slots[slot]! - 1;
+    this.slots[slot] = ids.push(id);
+    this.values.push(undefined as Value);
+    if (2 * ids.length > this.slots.length) this.grow();
+    return ids.length - 1;
+  }
+
+  private grow(): void {
+    const { ids } = this;
     this.slots = new Int32Array(2 * this.slots.length);
     for (let i = 0; i < ids.length; i++) this.slots[this.slotOf(ids[i]!)] = i + 1;
   }

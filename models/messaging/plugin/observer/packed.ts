@@ -4,6 +4,7 @@
  */
 
 import type { MessageHistory, Moment, Transfer } from '../../../../src/analysis/toolkit.js';
+import { objectList } from '../../../../src/model/index.js';
 import type { Flow, Packed } from '../history-types.js';
 import type { Entry } from './types.js';
 
@@ -37,7 +38,7 @@ export const hasPlainBody = ({ key, value }: Body): boolean =>
 
 /** A message has room for at least one delivery, so that most never move. */
 export class Packer {
-  readonly data = { chunks: [] as Float64Array[], names: [] as string[] };
+  readonly data = { chunks: objectList<Float64Array>(), names: [] as string[] };
   private readonly numbers = new Map<string, number>();
   private end = 0;
 
@@ -50,7 +51,7 @@ export class Packer {
     const room = Math.max(1, deliveries.length);
     const index = this.begin({ key, value }, topics?.[0], room === 1 ? packedAt : undefined, room);
     for (const [i, { from, to, sent, response }] of [...publishes, ...deliveries].entries())
-      this.write(index, i, from, to, sent, response!);
+      this.write(index, i, this.numberOf(from), this.numberOf(to), sent, response!);
     return index;
   }
 
@@ -66,11 +67,11 @@ export class Packer {
   }
 
   /** Adds the publish, whose number is 0, or the next delivery. */
-  write(index: number, number: number, from: string, to: string, sent: Moment, response: Moment): void {
+  write(index: number, number: number, from: number, to: number, sent: Moment, response: Moment): void {
     const chunk = chunkOf(this.data, index);
     const at = (index % CHUNK) + HEAD + number * TRANSFER;
     if (number > 0) chunk[index % CHUNK]!++;
-    chunk[at] = this.numberOf(from) * NAMES_MAX + this.numberOf(to);
+    chunk[at] = from * NAMES_MAX + to;
     chunk[at + 1] = sent.at;
     chunk[at + 2] = response.at;
     chunk[at + 3] = sent.position * POSITIONS_MAX + response.position;
@@ -88,7 +89,8 @@ export class Packer {
     return this.end - size;
   }
 
-  private numberOf(name: string): number {
+  /** The number that stands for a name. */
+  numberOf(name: string): number {
     const known = this.numbers.get(name);
     if (known !== undefined) return known;
     this.numbers.set(name, this.data.names.length);

@@ -32,8 +32,11 @@ export type OpenEntries = IdTable<Entry | number | Sent | undefined>;
 
 /** A request as it was sent. */
 export class Sent {
+  readonly id: number;
   /** The other fields apply for as long as it is deferred, which means that it has no {@link Seen}. */
   entries: OpenEntries | undefined = undefined;
+  /** That of its message in `entries`. */
+  place = 0;
   /** The index of its message, if it is a delivery. */
   packedAt: number | undefined = undefined;
   receipts = 0;
@@ -45,11 +48,14 @@ export class Sent {
     readonly receiver: Node,
     readonly messageId: number,
     readonly sent: Moment,
-  ) {}
+  ) {
+    this.id = request.id;
+  }
 }
 
 /** A request that is waiting for its response. */
 export interface Seen {
+  readonly id: number;
   readonly transfer: {
     -readonly [K in keyof Transfer as Exclude<K, 'effects' | 'furtherEffects'>]: Transfer[K];
   } & {

@@ -41,7 +41,9 @@ export function join(queue: Queue, node: NodeId, channel: Channel): void {
 export function leave(queue: Queue, nodes: readonly NodeId[]): void {
   const leaving = nodes.flatMap((node) => queue.consumers.get(node) ?? []);
   for (const consumer of leaving) {
-    const { consumers } = queue.subscriptions[consumer.subscription]!;
+    const subscription = queue.subscriptions[consumer.subscription]!;
+    const { consumers } = subscription;
+    subscription.taken -= consumer.outstanding.size;
     consumer.credit = 0;
     updateTurn(queue, consumer);
     remove(queue.timers, consumer);
@@ -82,6 +84,7 @@ export function settle(queue: Queue, receipt: Receipt, verdict: Verdict): void {
     }
   }
   if (consumer?.outstanding.delete(receipt.tag)) {
+    subscription.taken--;
     consumer.respondedAt = queue.now;
     updateTurn(queue, consumer);
   }

@@ -110,6 +110,7 @@ function deliver(queue: Queue, subscription: Subscription, item: Item, consumer:
     if (maxUnackedPerKey < Infinity) groupOf(subscription, item).held++;
     advance(queue, item);
     outstanding.set(tag, position);
+    subscription.taken++;
   }
   consumer.credit--;
   consumer.inTurn = false;

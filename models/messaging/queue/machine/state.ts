@@ -1,5 +1,5 @@
 /** The state of a queue: subscriptions with their copies of messages, consumers and timers. */
-import { Fifo, type Instant, type Json, type NodeId } from '../../../../src/model/index.js';
+import { Fifo, type Instant, type Json, type NodeId, objectList } from '../../../../src/model/index.js';
 import type { Params } from '../params.js';
 import type { Channel, Effect, StoredMessage } from './commands.js';
 import type { Ranked } from './heap.js';
@@ -102,6 +102,8 @@ export interface Subscription extends Ranked {
   readonly consumers: Consumer[];
   /** Consumers that wait for a message, the next one first. */
   readonly turn: Consumer[];
+  /** The number of deliveries that its consumers have not responded to. */
+  taken: number;
   blocked: number;
   /**
    * `unacked` counts the items that were delivered at least once. `returned` counts those of them that were requeued.
@@ -147,12 +149,13 @@ export const emptyQueue = (setup: Setup): Queue => ({
     place: -1,
     index,
     items: new Map(),
-    ready: [],
+    ready: objectList(),
     due: [],
     groups: new Map(),
     waiting: setup.weights.map(() => 0),
-    consumers: [],
-    turn: [],
+    consumers: objectList(),
+    turn: objectList(),
+    taken: 0,
     blocked: 0,
     unacked: 0,
     returned: 0,
@@ -163,7 +166,7 @@ export const emptyQueue = (setup: Setup): Queue => ({
     discarded: 0,
   })),
   consumers: new Map(),
-  timers: [],
+  timers: objectList(),
   seen: new Map(),
   seenInOrder: new Fifo(),
   dead: new Map(),

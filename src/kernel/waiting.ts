@@ -1,48 +1,47 @@
 /**
- * The attempts that wait for a reply, indexed by request id. Tracing uses the same table for its pending requests.
+ * Requests that wait for a reply, or anything else about them, indexed by request id.
  *
- * Ids are consecutive and most attempts are short, so nearly all attempts fit in a ring buffer. The rest overflow into
+ * Ids are consecutive and most requests are short, so nearly all of them fit in a ring buffer. The rest overflow into
  * a map. This is much faster than a map alone.
  */
-import type { Attempt } from './edge.js';
 
 const FIRST_SLOTS = 64;
-/** The array grows to keep at least this many slots for each attempt. */
+/** The array grows to keep at least this many slots for each item. */
 const SLOTS_EACH = 4;
 
 const empty = <T>(slots: number) => new Array<T | undefined>(slots).fill(undefined);
 
-export class Waiting<T extends { readonly id: number } = Attempt> {
+export class Waiting<T extends { readonly id: number }> {
   private slots = empty<T>(FIRST_SLOTS);
   private readonly others = new Map<number, T>();
   size = 0;
 
-  add(attempt: T): void {
+  add(item: T): void {
     const { slots } = this;
-    const slot = attempt.id & (slots.length - 1);
+    const slot = item.id & (slots.length - 1);
     const older = slots[slot];
-    slots[slot] = attempt;
+    slots[slot] = item;
     this.size++;
     if (older !== undefined) this.displace(older);
   }
 
   find(id: number): T | undefined {
-    const attempt = this.slots[id & (this.slots.length - 1)];
-    if (attempt !== undefined && attempt.id === id) return attempt;
+    const item = this.slots[id & (this.slots.length - 1)];
+    if (item !== undefined && item.id === id) return item;
     return this.others.size === 0 ? undefined : this.others.get(id);
   }
 
-  /** Removes an attempt. Returns false if the attempt was no longer waiting. */
-  remove(attempt: T): boolean {
-    const slot = attempt.id & (this.slots.length - 1);
-    if (this.slots[slot] === attempt) this.slots[slot] = undefined;
-    else if (!this.others.delete(attempt.id)) return false;
+  /** Removes an item. Returns false if it was no longer waiting. */
+  remove(item: T): boolean {
+    const slot = item.id & (this.slots.length - 1);
+    if (this.slots[slot] === item) this.slots[slot] = undefined;
+    else if (!this.others.delete(item.id)) return false;
     this.size--;
     return true;
   }
 
-  private displace(attempt: T): void {
-    this.others.set(attempt.id, attempt);
+  private displace(item: T): void {
+    this.others.set(item.id, item);
     if (this.size * SLOTS_EACH <= this.slots.length) return;
     const slots = empty<T>(2 * this.slots.length);
     for (const each of this.slots) if (each !== undefined) slots[each.id & (slots.length - 1)] = each;
@@ -59,9 +58,9 @@ export class Waiting<T extends { readonly id: number } = Attempt> {
     return ids;
   }
 
-  /** Returns all waiting attempts in the order of their ids. */
+  /** Returns all items in the order of their ids. */
   all(): readonly T[] {
-    return [...this.slots.filter((attempt) => attempt !== undefined), ...this.others.values()].sort(
+    return [...this.slots.filter((item) => item !== undefined), ...this.others.values()].sort(
       (a, b) => a.id - b.id,
     );
   }
