@@ -63,7 +63,9 @@ export function openLog<Entry extends Numbered>(
 /** Returns the epoch of the entry at `index`. The result is 0 for index 0, and -1 if there is no such entry. */
 export function epochAt(entries: Entries<Numbered>, index: number): number {
   if (index > entries.freed.length) return entryAt(entries, index)?.epoch ?? -1;
-  return entries.freed.starts.findLast((start) => start.index <= index)?.epoch ?? 0;
+  const { starts } = entries.freed;
+  for (let i = starts.length - 1; i >= 0; i--) if (starts[i]!.index <= index) return starts[i]!.epoch;
+  return 0;
 }
 
 export const entryAt = <Entry>({ freed, log }: Entries<Entry>, index: number): Entry | undefined =>

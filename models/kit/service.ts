@@ -161,13 +161,12 @@ class Serving implements Process {
   next(result?: unknown): ReturnType<Process['next']> {
     const { request, ctx } = this;
     if (this.steps === undefined) {
-      const { priorities, discipline, operations }: Params = ctx.params;
+      const { discipline, operations }: Params = ctx.params;
       if (!this.hasQueued) {
         this.hasQueued = true;
-        const urgency = urgencyOf(request.f, priorities);
-        if (discipline !== 'fair' && urgency === undefined) return ANY_THREAD;
+        const options = threadOptionsOf(request, ctx);
         if (discipline === 'fair') this.turn = turnOf(request, ctx.params, ctx);
-        const options = this.turn === undefined ? urgency : { ...urgency, ...this.turn };
+        if (options === undefined) return ANY_THREAD;
         return { done: false, value: { kind: 'acquire', resource: 'threads', options } };
       }
       if (result === undefined) {
@@ -197,6 +196,13 @@ class Serving implements Process {
   [Symbol.iterator](): this {
     return this;
   }
+}
+
+/** The priority and the key with which a request waits for a thread, if the queue needs them. */
+export function threadOptionsOf(request: Request, ctx: Ctx): WorkOptions | undefined {
+  const { priorities, discipline }: Params = ctx.params;
+  const urgency = urgencyOf(request.f, priorities);
+  return discipline === 'fair' ? { ...urgency, ...turnOf(request, ctx.params, ctx) } : urgency;
 }
 
 function urgencyOf(operation: string, priorities: readonly string[]) {

@@ -151,6 +151,17 @@ const LIFECYCLE = some(
   2,
 );
 
+/** The parser removes those that do not fit together. */
+const ORDER = [
+  { discipline: 'lifo' },
+  { discipline: 'fair' },
+  { discipline: 'fair', keyWeights: { hot: 3 } },
+  { discipline: 'priority', priorities: ['write'] },
+  { shed: 'by-priority', priorities: ['read'] },
+  { lifoAfter: '5ms' },
+  { codelTarget: '2ms', codelInterval: '10ms' },
+];
+
 const service = (calls: readonly string[], policies: Choices) =>
   some(
     {
@@ -169,9 +180,10 @@ const service = (calls: readonly string[], policies: Choices) =>
           queueLimit: [0, 3],
           kind: ['store'],
           schedule: [undefined, { read: '100ms' }],
+          order: [undefined, ...ORDER],
         },
         2,
-      ),
+      ).map(({ order, ...rest }: { order?: object }) => ({ ...rest, ...order })),
       calls: some(policies),
       lifecycle: LIFECYCLE,
     },
@@ -280,6 +292,7 @@ export const DATABASE = {
   maxConnections: [2, 5, 'unlimited'],
   queueLimit: [3, 'unlimited'],
   lockOrder: ['fifo'],
+  connectionCheck: [undefined, '3ms', '100ms'],
   replication: ['semi-sync', 'sync'],
   acks: [2],
   strictSync: [true],

@@ -1,5 +1,6 @@
 /** `database` in the compiled tier: connections and reads. It equals `database/requests.ts`. */
 
+import type { Duration } from '../../../src/model/index.js';
 import {
   type Behaviour,
   failure,
@@ -24,6 +25,7 @@ import { RecoverableStorage } from './recoverable.js';
 import type { Storage } from './storage.js';
 import { succeed } from './writes.js';
 
+const QUERIES = ['service', 'cores', 'maxConnections', 'queueLimit', 'lockOrder', 'connectionCheck'];
 const REPLICATION = ['replication', 'acks', 'strictSync', 'applyTime', 'failoverAfter', 'promotable'];
 /** These apply only to transactions, or with values that are refused. */
 const WITHOUT_EFFECT = [
@@ -46,7 +48,7 @@ const OF_FAILOVERS = ['lost-writes', 'write-outage', 'data-loss'];
 export const databaseLowering: Lowering = {
   model: database,
   params: () => ({
-    any: ['service', 'cores', 'maxConnections', 'queueLimit', 'lockOrder', ...REPLICATION, ...WITHOUT_EFFECT],
+    any: [...QUERIES, ...REPLICATION, ...WITHOUT_EFFECT],
     only: {
       servicePerItem: ({ delays, other }) => isEmpty([delays]) && isZero(other),
       servicePerSync: ({ distribution }) => isZero(distribution),
@@ -61,7 +63,6 @@ export const databaseLowering: Lowering = {
       isolation: 'read-committed',
       waitTimeout: Infinity,
       statementTimeout: Infinity,
-      connectionCheck: Infinity,
       migration: isEmpty,
       fencing: false,
       outbox: 'none',
@@ -106,6 +107,7 @@ const REFUSED = failure(TOO_MANY);
 
 class Database implements Behaviour {
   private readonly service: Params['service'];
+  private readonly connectionCheck: Params['connectionCheck'];
   private readonly cores: Station;
   private readonly connections: Station | undefined;
 
@@ -115,6 +117,7 @@ class Database implements Behaviour {
   ) {
     const params: Params = server.node.ctx.params;
     this.service = params.service;
+    this.connectionCheck = params.connectionCheck;
     this.cores = server.station('cores');
     this.connections = params.maxConnections < Infinity ? server.station('connections') : undefined;
     server.station('connections').hasClasses = false;
@@ -141,13 +144,33 @@ class Database implements Behaviour {
     if (begins && !this.accepts(request)) {
       job.end();
       this.redirect(request);
-    } else if (request.op.kind === 'write') storage.writes!.begin(job);
-    else {
-      const time = begins ? this.service(request.op.name) : 0;
-      if (time > 0) this.cores.work(time, job);
-      else succeed(this.server, job, storage.read(keyInData(request.key ?? null)));
+    } else {
+      if (begins && this.connectionCheck < Infinity) this.watch(request);
+      if (request.op.kind === 'write') storage.writes!.begin(job);
+      else this.read(job, begins ? this.service(request.op.name) : 0);
     }
     storage.flush?.();
+  }
+
+  private read(job: Job, time: Duration): void {
+    if (time > 0) this.cores.work(time, job);
+    else succeed(this.server, job, this.storage.read(keyInData(job.request.key ?? null)));
+  }
+
+  /** Equals `database/cancel.ts` for as long as no query has to be cancelled. The request may be in use again at a check. */
+  private watch(request: Request): void {
+    const { server, storage } = this;
+    const { id, from } = request;
+    const isAwaited = () =>
+      (request.id === id && request.caller !== undefined) || server.node.ctx.isAwaited({ id, from } as never);
+    const check = () => {
+      const isHere = request.id === id && request.outcome === null;
+      const isRunning = isHere && (request.op.kind === 'read' || storage.writes!.mayAbort(request));
+      const hasClient = isAwaited();
+      if (isRunning && hasClient) server.later(this.connectionCheck, check);
+      else if (isRunning) server.tier.giveUp('a query that is cancelled');
+    };
+    if (isAwaited()) server.later(this.connectionCheck, check);
   }
 
   private accepts({ op }: Request): boolean {

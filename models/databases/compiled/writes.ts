@@ -12,6 +12,7 @@ import {
   OK,
   type Outcome,
   type Reporter,
+  type Request,
   type Server,
   type Station,
   unknown,
@@ -31,6 +32,7 @@ export class Write implements Chore {
   since: Instant = -0;
   /** While it holds the lock of its row, the writes that wait for it. */
   waiters: Write[] | undefined = undefined;
+  isInLog = false;
 
   /** Those of the request that began it. */
   readonly id: number;
@@ -131,7 +133,14 @@ export class Writes {
   }
 
   worked(write: Write): void {
+    write.isInLog = true;
     if (this.open > 0) this.log.propose(write);
+  }
+
+  /** Whether a request is the latest of its session, and has not begun to commit. */
+  mayAbort(request: Request): boolean {
+    const write = this.running.get(request.identity!.session);
+    return write?.job.request === request && !write.isInLog;
   }
 
   committed(write: Write): void {

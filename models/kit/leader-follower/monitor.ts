@@ -46,9 +46,8 @@ export function monitor(group: Group): Monitor<LeaderFollower> {
   const ledger = createLedger();
   const failovers = measureFailovers(group);
 
-  const checkLeader = (node: NodeId, state: State, now: Instant): Found => {
+  const checkNewLeader = (node: NodeId, state: State, now: Instant): Found => {
     const other = leaders.get(state.epoch);
-    if (state.role !== 'leader' || other === node) return undefined;
     const found = check(
       'one-leader-per-epoch',
       other === undefined,
@@ -69,16 +68,14 @@ export function monitor(group: Group): Monitor<LeaderFollower> {
     return state.keeps ? checkNoneLost(group, lost, node, state) : undefined;
   };
 
-  /**
-   * Checks the entries that were added or replaced since the last check. Comparing the last entry shows whether the log
-   * has changed.
-   */
+  /** Checks the entries that were added or replaced since the last check. */
   const checkLog = (node: NodeId, was: Seen, state: State): Found =>
-    state.log.at(-1) === was.last
-      ? undefined
-      : checkPast(state, lastIndexOf(state), was.last?.index ?? 0, (holds, explanation) =>
-          check('same-entry-same-past', holds, () => `${name(node)} ${explanation()}`),
-        );
+    checkPast(state, lastIndexOf(state), was.last?.index ?? 0, (holds, explanation) =>
+      holds ? check('same-entry-same-past', true, HOLDS) : differs(node, explanation()),
+    );
+
+  const differs = (node: NodeId, how: string) =>
+    check('same-entry-same-past', false, () => `${name(node)} ${how}`);
 
   const checkCommit = (node: NodeId, was: Seen, state: State, now: Instant): Found => {
     if (state.role !== 'leader' || state.commitIndex <= was.commitIndex) return undefined;
@@ -106,53 +103,74 @@ export function monitor(group: Group): Monitor<LeaderFollower> {
     after(node, state, now) {
       const was = seen.get(node)!;
       was.state = state;
+      const last = state.log.at(-1);
+      // A function that creates a closure allocates memory when it is entered, so each is called only if it has work.
       const found =
-        checkEpoch(group, node, was, state) ??
-        checkLeader(node, state, now) ??
-        checkLog(node, was, state) ??
-        checkApplied(group, node, state) ??
+        (state.fencing && state.epoch !== was.epoch ? checkEpoch(group, node, was, state) : undefined) ??
+        (state.role === 'leader' && leaders.get(state.epoch) !== node
+          ? checkNewLeader(node, state, now)
+          : undefined) ??
+        (last === was.last ? undefined : checkLog(node, was, state)) ??
+        (isAppliedInOrder(state)
+          ? check('applied-in-order', true, HOLDS)
+          : appliedTooMuch(group, node, state)) ??
         checkCommit(node, was, state, now);
       was.epoch = state.epoch;
-      was.last = state.log.at(-1);
+      was.last = last;
       was.commitIndex = state.commitIndex;
       return found;
     },
   };
 }
 
-const checkEpoch = ({ name, check }: Group, node: NodeId, was: Seen, { fencing, epoch }: State): Found =>
-  fencing && epoch !== was.epoch
-    ? check(
-        'epochs-only-grow',
-        epoch > was.epoch,
-        () =>
-          `${name(node)} had granted or followed epoch ${was.epoch}, but now follows the lower epoch ${epoch}.`,
-      )
-    : undefined;
+/** The explanation for a check that holds. */
+const HOLDS = () => '';
 
-const checkApplied = ({ name, check }: Group, node: NodeId, state: State): Found =>
+const checkEpoch = ({ name, check }: Group, node: NodeId, was: Seen, { epoch }: State): Found =>
+  check(
+    'epochs-only-grow',
+    epoch > was.epoch,
+    () =>
+      `${name(node)} had granted or followed epoch ${was.epoch}, but now follows the lower epoch ${epoch}.`,
+  );
+
+const isAppliedInOrder = (state: State): boolean =>
+  state.lastApplied <= state.commitIndex && state.commitIndex <= lastIndexOf(state);
+
+const appliedTooMuch = ({ name, check }: Group, node: NodeId, state: State): Found =>
   check(
     'applied-in-order',
-    state.lastApplied <= state.commitIndex && state.commitIndex <= lastIndexOf(state),
+    false,
     () =>
       `${name(node)} has applied ${state.lastApplied} entries and knows ${state.commitIndex} to be acknowledged, but its log has ${lastIndexOf(state)} entries.`,
   );
 
-function checkCopies(
+/** Whether a node has the leader's last committed entry on disk. */
+const hasCopy = (other: State | undefined, leader: State): boolean =>
+  other !== undefined &&
+  other.durableIndex >= leader.commitIndex &&
+  epochAt(other, leader.commitIndex) === epochAt(leader, leader.commitIndex);
+
+function checkCopies(group: Group, seen: ReadonlyMap<NodeId, Seen>, node: NodeId, state: State): Found {
+  let copies = 0;
+  for (const each of seen.values()) if (hasCopy(each.state, state)) copies++;
+  return copies >= state.copies
+    ? group.check('enough-copies', true, HOLDS)
+    : tooFewCopies(group, seen, node, state);
+}
+
+function tooFewCopies(
   { members, name, check }: Group,
   seen: ReadonlyMap<NodeId, Seen>,
   node: NodeId,
   state: State,
 ): Found {
-  const index = state.commitIndex;
-  const holds = (other: State | undefined) =>
-    other !== undefined && other.durableIndex >= index && epochAt(other, index) === epochAt(state, index);
-  const holders = members.filter((id) => holds(seen.get(id)!.state));
+  const holders = members.filter((id) => hasCopy(seen.get(id)!.state, state));
   return check(
     'enough-copies',
-    holders.length >= state.copies,
+    false,
     () =>
-      `${name(node)}, leader of epoch ${state.epoch}, acknowledged entry ${index}, which ${holders.map(name).join(', ') || 'no node'} had on disk. Copies required: ${state.copies}.`,
+      `${name(node)}, leader of epoch ${state.epoch}, acknowledged entry ${state.commitIndex}, which ${holders.map(name).join(', ') || 'no node'} had on disk. Copies required: ${state.copies}.`,
   );
 }
 
@@ -175,6 +193,8 @@ export const lagView: LogView<State> = {
     role === 'leader' ? lastApplied : Math.min(lastApplied, matched),
   isWrite: (state, index) => index > state.freed.length && isWrite(entryAt(state, index)!),
 };
+
+const NONE: readonly Entry[] = [];
 
 interface Ledger {
   /** Adds newly acknowledged writes; returns those that are already lost. */
@@ -208,6 +228,8 @@ function createLedger(): Ledger {
   return {
     acknowledged(entries) {
       for (const entry of entries) known.push(entry);
+      // Epochs rise along a log.
+      if (entries.length === 0 || entries[0]!.epoch >= latest.epoch) return NONE;
       return losing(entries.filter(({ epoch }) => epoch < latest.epoch));
     },
     promoted(epoch, log) {
@@ -217,15 +239,16 @@ function createLedger(): Ledger {
       known = known.filter((entry) => epochAt(log, entry.index) === entry.epoch);
       return lost;
     },
-    settled(log) {
-      if (log.freed.length === freed) return [];
-      freed = log.freed.length;
-      const isSettled = ({ index, epoch }: Entry) => index <= freed && epochAt(log, index) === epoch;
-      const settled = known.filter(isSettled);
-      known = known.filter((entry) => !isSettled(entry));
-      return settled;
-    },
+    settled: (log) => (log.freed.length === freed ? NONE : settle(log)),
   };
+
+  function settle(log: Entries<Entry>): readonly Entry[] {
+    freed = log.freed.length;
+    const isSettled = ({ index, epoch }: Entry) => index <= freed && epochAt(log, index) === epoch;
+    const settled = known.filter(isSettled);
+    known = known.filter((entry) => !isSettled(entry));
+    return settled;
+  }
 }
 
 const keyOf = ({ index, epoch }: Entry): string => `${index}/${epoch}`;

@@ -2,7 +2,6 @@
 
 import {
   type Behaviour,
-  isEmpty,
   type Jobs,
   type Lowering,
   type Op,
@@ -14,49 +13,60 @@ import {
   Task,
 } from '../../../src/sim/compiled/index.js';
 import type { ScheduleMessage } from '../../kit/schedule.js';
-import { NO_THREAD } from '../../kit/service.js';
+import { NO_THREAD, serviceResources } from '../../kit/service.js';
 import { service } from '../service.js';
+import { OrderedStation } from './ordered.js';
+
+const QUEUE = ['discipline', 'keyWeights', 'priorities', 'lifoAfter', 'codelTarget', 'codelInterval', 'shed'];
 
 export const serviceLowering: Lowering = {
   model: service,
   params: () => ({
-    any: ['threads', 'queueLimit', 'cores', 'operations', 'kind', 'schedule'],
-    only: {
-      discipline: 'fifo',
-      keyWeights: isEmpty,
-      priorities: isEmpty,
-      lifoAfter: Infinity,
-      codelTarget: Infinity,
-      codelInterval: 0,
-      shed: 'newest',
-      idempotencyKeyTtl: 0,
-    },
+    any: ['threads', 'queueLimit', 'cores', 'operations', 'kind', 'schedule', ...QUEUE],
+    only: { idempotencyKeyTtl: 0 },
   }),
   measures: [],
-  lower: ({ operations }) => ({
-    behaviourOf: (server) => new Service(server, (operations as { steps: OperationSteps[] }).steps),
-    on: {
-      tick: (server, { request }: ScheduleMessage & { kind: 'tick' }) =>
-        server.tier.beginOwn(request, server.id),
-    },
-  }),
+  lower(params) {
+    const ordered = orderedIn(params as Parameters<typeof orderedIn>[0]);
+    const { steps } = params.operations as { steps: OperationSteps[] };
+    return {
+      behaviourOf: (server) => new Service(server, steps, ordered),
+      generalStations: ordered,
+      on: {
+        tick: (server, { request }: ScheduleMessage & { kind: 'tick' }) =>
+          server.tier.beginOwn(request, server.id),
+      },
+    };
+  },
 };
+
+/** The resources whose queue is not plain FIFO. */
+function orderedIn(params: Parameters<typeof serviceResources>[0]): string[] {
+  const { threads, cores } = serviceResources(params);
+  if ('discipline' in cores) return ['threads', 'cores'];
+  return threads.discipline === 'fifo' && threads.overload === undefined ? [] : ['threads'];
+}
 
 class Service implements Behaviour {
   private readonly threads: Station;
+  private readonly ordered: OrderedStation | undefined;
   private readonly program: Program;
 
   constructor(
     private readonly server: Server,
     operations: readonly OperationSteps[],
+    ordered: readonly string[],
   ) {
     this.threads = server.station('threads');
-    this.program = new Program(server, 'operations', operations);
+    this.ordered = ordered.length > 0 ? new OrderedStation(server, 'threads') : undefined;
+    const cores = ordered.includes('cores') ? new OrderedStation(server, 'cores') : server.station('cores');
+    this.program = new Program(server, 'operations', operations, cores);
   }
 
   receive(request: Request): void {
     this.server.addTasks(1);
-    if (this.threads.refuses()) this.server.later(0, this.reject.bind(this, request));
+    if (this.ordered !== undefined) this.ordered.hold(request, this.reject.bind(this, request));
+    else if (this.threads.refuses()) this.server.later(0, this.reject.bind(this, request));
     else this.threads.hold(request)?.proceed(true);
   }
 

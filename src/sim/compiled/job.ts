@@ -46,7 +46,7 @@ export class Job implements Event {
   ends: number | undefined = undefined;
   order: number | undefined = undefined;
   /** The station at which it holds a server, and the arrival there. */
-  held: Place | undefined = undefined;
+  held: Pick<Place, 'free'> | undefined = undefined;
   askedAt: Instant = -0;
   /** How long it has waited at each. They are `undefined` if a server was free. */
   waited: Duration | undefined = undefined;

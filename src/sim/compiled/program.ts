@@ -83,7 +83,7 @@ export class Instruction {
   isStep = true;
   testsResult = false;
   /** `work`: where, and for how long. `end`: a uniform number, unless it always ends. */
-  station: Station | undefined = undefined;
+  station: Pick<Station, 'work'> | undefined = undefined;
   draws: ReadAhead | undefined = undefined;
   time: Duration | undefined = undefined;
   /** `call`: the callee, the route once it is known, and the operation unless it is that of the request. */
@@ -126,6 +126,7 @@ export class Program {
     readonly server: Server,
     private readonly param: string,
     private readonly operations: readonly OperationSteps[],
+    private readonly cores: Pick<Station, 'work'>,
   ) {}
 
   /** A crash has ended the edges of the node. */
@@ -195,7 +196,7 @@ export class Program {
     switch (kind) {
       case 'compute':
       case 'wait': {
-        const station = this.server.station(kind === 'compute' ? 'cores' : 'waits');
+        const station = kind === 'compute' ? this.cores : this.server.station('waits');
         const { constant, of, ofAll = eachBy(of) } = compileDraw(step.time);
         return plain(
           'work',

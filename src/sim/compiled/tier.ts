@@ -186,6 +186,7 @@ export class Tier implements Carrier {
     extras.deadline = message.until;
     extras.isTraced = this.world.spans !== undefined;
     if (server.needsIdentity(request.op)) request.identifyAs(message);
+    request.outcome = null;
     server.behaviour.receive(request);
   }
 
