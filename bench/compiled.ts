@@ -34,6 +34,7 @@ const ROWS: Readonly<Record<string, Row>> = {
   failover: { file: 'bench/beside/failover.yaml', seconds: 300, seeds: 3 },
   queue: { file: 'bench/beside/jobs.yaml', seconds: 100, seeds: 3 },
   gateway: { file: 'bench/beside/gateway.yaml', seconds: 100, seeds: 3 },
+  regions: { file: 'bench/beside/regions.yaml', seconds: 100, seeds: 3 },
   autoscaler: { file: 'bench/beside/autoscaler.yaml', seconds: 300, seeds: 3 },
 };
 

@@ -1,4 +1,5 @@
 /** A log of numbered entries on disk, with group commit. */
+import { objectList } from '../../src/model/index.js';
 import { noteWritten } from './engine/store.js';
 import { finishSync, type GroupCommit, noWrites, type SyncContext, startSync } from './group-commit.js';
 
@@ -51,7 +52,7 @@ export function openLog<Entry extends Numbered>(
   freed = NOTHING_FREED,
 ): DurableLog<Entry> {
   const records = disk.log('log') as readonly Entry[];
-  const log: Entry[] = [];
+  const log = objectList<Entry>();
   for (const entry of records) {
     if (entry?.index !== freed.length + log.length + 1) break;
     log.push(entry);

@@ -32,6 +32,15 @@ const SLIPS = {
   ],
   'a gateway counts only the requests that wait': ['gateway', 'if (this.hasQueue)', 'if (false)'],
   'a database with faults loses its rows': ['recoverable', '[{ key, value }]', '[{ key, value: null }]'],
+  'deliveries overtake each other': ['courier', ', last.at + 1)', ')'],
+  'a consumer does not end its job': ['courier', 'this.tier.world.work.responded(', 'void ('],
+  'a broker does not measure its syncs': ['broker', 'if (time > 0)', 'if (false)'],
+  'a queue for threads ignores priorities and keys': ['ordered', '!== id &&', '=== id &&'],
+  'a running query is checked only once': [
+    'database',
+    'if (isRunning && hasClient) server.later(this.connectionCheck, check);\n      else ',
+    'if (hasClient) return;\n      ',
+  ],
   'distance takes no time': ['tier', 'world.topology === undefined', 'true'],
 } as const;
 

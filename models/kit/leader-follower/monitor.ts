@@ -10,7 +10,14 @@
  * - acknowledged-is-kept: the leader of a later epoch has every write acknowledged before; checked where copies,
  *   majority and fencing guarantee it, otherwise lost writes are measured.
  */
-import type { Instant, Monitor, MonitoredGroup, NodeId, Violation } from '../../../src/model/index.js';
+import {
+  type Instant,
+  type Monitor,
+  type MonitoredGroup,
+  type NodeId,
+  objectList,
+  type Violation,
+} from '../../../src/model/index.js';
 import {
   type Entries,
   entriesBetween,
@@ -42,7 +49,7 @@ export function monitor(group: Group): Monitor<LeaderFollower> {
     members.map((id) => [id, { state: undefined, epoch: 0, last: undefined, commitIndex: 0 }]),
   );
   const leaders = new Map<number, NodeId>();
-  const checkPast = checkSamePast<Entry, NonNullable<Found>>(({ command }) => command);
+  const checkLog = logCheckOf(group);
   const ledger = createLedger();
   const failovers = measureFailovers(group);
 
@@ -67,15 +74,6 @@ export function monitor(group: Group): Monitor<LeaderFollower> {
     if (lost.length > 0) failovers.lost(lost);
     return state.keeps ? checkNoneLost(group, lost, node, state) : undefined;
   };
-
-  /** Checks the entries that were added or replaced since the last check. */
-  const checkLog = (node: NodeId, was: Seen, state: State): Found =>
-    checkPast(state, lastIndexOf(state), was.last?.index ?? 0, (holds, explanation) =>
-      holds ? check('same-entry-same-past', true, HOLDS) : differs(node, explanation()),
-    );
-
-  const differs = (node: NodeId, how: string) =>
-    check('same-entry-same-past', false, () => `${name(node)} ${how}`);
 
   const checkCommit = (node: NodeId, was: Seen, state: State, now: Instant): Found => {
     if (state.role !== 'leader' || state.commitIndex <= was.commitIndex) return undefined;
@@ -125,6 +123,17 @@ export function monitor(group: Group): Monitor<LeaderFollower> {
 
 /** The explanation for a check that holds. */
 const HOLDS = () => '';
+
+/** Creates the check of the entries that a node has added or replaced since its last check. */
+function logCheckOf({ name, check }: Group) {
+  const checkPast = checkSamePast<Entry, NonNullable<Found>>(({ command }) => command);
+  const differs = (node: NodeId, how: string) =>
+    check('same-entry-same-past', false, () => `${name(node)} ${how}`);
+  return (node: NodeId, was: Seen, state: State): Found =>
+    checkPast(state, lastIndexOf(state), was.last?.index ?? 0, (holds, explanation) =>
+      holds ? check('same-entry-same-past', true, HOLDS) : differs(node, explanation()),
+    );
+}
 
 const checkEpoch = ({ name, check }: Group, node: NodeId, was: Seen, { epoch }: State): Found =>
   check(
@@ -212,7 +221,7 @@ interface Ledger {
  * reported only once.
  */
 function createLedger(): Ledger {
-  let known: Entry[] = [];
+  let known = objectList<Entry>();
   let freed = 0;
   const reported = new Set<string>();
   let latest: { readonly epoch: number; readonly log: Entries<Entry> } = {
