@@ -17,7 +17,7 @@ export const periodText = (
   { warmUp_s, duration_s, isChosen }: RunPeriod,
   followUp: FollowUp = {},
 ): string => {
-  const { extendedFrom_s, continuedTo_s, faultTimes, belowFloor } = lateFailureText(followUp)
+  const { extendedFrom_s, continuedTo_s, shortened, faultTimes, belowFloor } = lateFailureText(followUp)
     ? ({} as FollowUp)
     : followUp;
   return [
@@ -26,6 +26,7 @@ export const periodText = (
       `the budget allowed only ${formatCount(belowFloor.runs, 'seed')}${belowFloor.operations > 0 ? `, with ${formatCount(belowFloor.operations, 'operation')}` : ''}`,
     extendedFrom_s && `${timeText(extendedFrom_s)} did not decide`,
     continuedTo_s && `continued to ${timeText(continuedTo_s)}`,
+    shortened && `${shortened.names.join(', ')} tried at ${timeText(shortened.period_s)}`,
     faultTimes && `faults tried at ${formatCount(faultTimes, 'other time')}`,
   ]
     .filter(Boolean)
@@ -33,16 +34,19 @@ export const periodText = (
 };
 
 /** Says when the expectations fail, if they hold at the times of the file. */
-export function lateFailureText({ heldUntil_s, moved }: FollowUp = {}): string | undefined {
+export function lateFailureText({ heldUntil_s, moved, shortened }: FollowUp = {}): string | undefined {
   if (moved)
     return `the expectations hold with the fault at ${timeText(moved.from_s)}, but not at ${timeText(moved.to_s)}. If its time is certain, add pinned: true to the fault`;
   if (!heldUntil_s) return undefined;
+  if (shortened)
+    return `the expectations hold until the scheduled work runs: ${shortened.names.join(', ')}. To reach it, these runs shorten its period to ${timeText(shortened.period_s)}`;
   return `the expectations hold for ${timeText(heldUntil_s)}, and fail later. If later times do not matter, state a duration and continue: false`;
 }
 
 /** The same in a few words, for one of several variants. */
-export function whenText({ heldUntil_s, moved }: FollowUp = {}): string | undefined {
+export function whenText({ heldUntil_s, moved, shortened }: FollowUp = {}): string | undefined {
   if (moved) return `with the fault at ${timeText(moved.to_s)}`;
+  if (heldUntil_s && shortened) return `during ${shortened.names.join(', ')}`;
   return heldUntil_s ? `after ${timeText(heldUntil_s)} of load` : undefined;
 }
 

@@ -392,7 +392,9 @@ function experimentOf(
 
 /** Runs at other times may check fewer expectations than the file has. */
 const withAllExpectations = (result: Result, decision: Decision | undefined): Result =>
-  decision && isElsewhere(decision) ? { ...result, expectations: decision.expectations } : result;
+  decision && (isElsewhere(decision) || decision.followUp.shortened)
+    ? { ...result, expectations: decision.expectations }
+    : result;
 
 /** If only a trial failed, the scenario's own run is healthy, so the table and the dashboard show the trial. */
 function viewsOf(

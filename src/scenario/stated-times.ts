@@ -22,6 +22,8 @@ export interface Timing {
   readonly effort: number;
   /** Set if the warm-up contains the file's own measured period, because this run continues it. */
   readonly isLater?: true;
+  /** Set if the periods at these paths have been shortened to `period`, so that a run reaches their work. */
+  readonly shortened?: { readonly paths: readonly string[]; readonly period: Duration } | undefined;
   /** Set if daily traffic has been replaced by its rate at the peak. */
   readonly isHeldAtPeak?: true;
   /** The time from the first fault until the recovery. If it is set, bounds without a window apply to it. */

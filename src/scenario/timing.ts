@@ -73,6 +73,31 @@ export function withTimes(scenario: Scenario, times: Times, timing: Partial<Timi
   };
 }
 
+/** Returns the scenario that the parser would give for these periods of scheduled work. */
+export function withShortened(scenario: Scenario, shortened: Timing['shortened']): Scenario {
+  if (shortened === undefined) return scenario;
+  const { paths, period } = shortened;
+  const nodes = scenario.nodes.map((group) => {
+    const params = Object.entries(group.params).map(([name, setting]) => {
+      const prefix = `nodes.${group.name}.params.${name}.`;
+      const fields = paths.flatMap((path) => (path.startsWith(prefix) ? path.slice(prefix.length) : []));
+      if (fields.length === 0 || typeof setting !== 'object' || !('written' in setting))
+        return [name, setting];
+      const withAll = (own: unknown, value: unknown) => ({
+        ...(own as object),
+        ...Object.fromEntries(fields.map((field) => [field, value])),
+      });
+      const written = withAll(setting.written, durationNotation(period));
+      return [name, { ...setting, written, value: withAll(setting.value, period) }];
+    });
+    return { ...group, params: Object.fromEntries(params) };
+  });
+  const timers = scenario.timing!.timers.map((each) =>
+    paths.includes(each.path) ? { ...each, length: period } : each,
+  );
+  return { ...scenario, nodes, timing: { ...scenario.timing!, timers, shortened } };
+}
+
 /** The same runs, for a verdict about the measured period alone. */
 export const notContinued = (scenario: Scenario): Scenario =>
   scenario.timing ? { ...scenario, timing: { ...scenario.timing, isContinued: false } } : scenario;
@@ -166,7 +191,9 @@ export function timeSettings(stated: Scenario, variant: Scenario): Setting[] {
     own === other && !isOpen ? [] : [{ path, value: durationNotation(own) }];
   const entries = entriesOf(stated.faults);
   const before = withoutDefaultStart(stated);
+  const { paths = [], period = 0 } = variant.timing?.shortened ?? {};
   return [
+    ...paths.map((path) => ({ path, value: durationNotation(period) })),
     ...(stated.timing?.recurring ? [{ path: 'faults', value: faultList(stated.faults) }] : []),
     ...time('warmUp', variant.warmUp, stated.warmUp, open.includes('warmUp')),
     ...(isChosen ? [] : time('duration', variant.duration, stated.duration, open.includes('duration'))),

@@ -22,6 +22,10 @@ export const followUp = record('What was tried beyond the measured period of the
   heldUntil_s: number(
     'Present if an expectation is missed later. It is the time until which the continued seed met all, or 0 if it missed one in the measured period too.',
   ).exactOptional(),
+  shortened: record('Present if scheduled work was out of reach, and was tested with a shorter period.', {
+    names: list('The work.', text('An operation and its group.')),
+    period_s: number('The period in the test.'),
+  }).exactOptional(),
   notReached: list(
     'What lies beyond the continuation.',
     record(

@@ -20,6 +20,16 @@ export const schedulesOf = cached((scenario: Scenario): readonly Scheduled[] =>
   }),
 );
 
+/** The path of the period in the file. */
+export const pathOf = ({ group, operation, period }: Scheduled, { timing }: Scenario): string =>
+  timing!.timers.find(
+    ({ path, length, kind }) =>
+      kind === 'parameter' &&
+      length === period &&
+      path.startsWith(`nodes.${group}.`) &&
+      path.endsWith(`.${operation}`),
+  )!.path;
+
 /** Selects the operations that cause work at a group. */
 export function loading<S extends Scheduled>(group: string, all: readonly S[], scenario: Scenario): S[] {
   if (all.length === 0) return [];

@@ -128,10 +128,10 @@ export function* continueRun(measured: Trial, inquiry: Inquiry, isScouting = fal
   }
 }
 
-const precautionReach = (trial: Trial): Instant =>
+export const precautionReach = (trial: Trial): Instant =>
   durationFor(ALLOWANCE.precaution * ceilingOf(trial.scenario), trial);
 
-function* confirmedMiss(suspect: Trial, inquiry: Inquiry): Procedure<Trial | undefined> {
+export function* confirmedMiss(suspect: Trial, inquiry: Inquiry): Procedure<Trial | undefined> {
   const fresh = isSuspected(suspect) ? yield* confirm(suspect, inquiry) : undefined;
   return fresh && isMissed(fresh) ? fresh : undefined;
 }

@@ -16,6 +16,7 @@ import { changesOf, hasLastingLoad } from '../run/course.js';
 import { continuing } from '../run/earlier.js';
 import { seedsOf } from '../run/simulate.js';
 import { continueRun, needsLaterPeriods } from './continuation.js';
+import { awaitsJob, type JobTest, testDistantJobs } from './distant-jobs.js';
 import { canMove, moveFaults } from './moves.js';
 import { dueAt, durationWanted, isGrowing } from './needs.js';
 import {
@@ -40,7 +41,7 @@ export interface Question {
   /** A replay is never continued, and its faults stay where they are. The same holds for the cases of a hunt, which have no `timing`. */
   readonly isReplay?: boolean | undefined;
   /** The stopping rule of a search, for runs that replace the measured ones. */
-  readonly stopping?: Pick<EvaluatorOptions, 'confidence' | 'runsMax' | 'isScreening'>;
+  readonly stopping?: Pick<EvaluatorOptions, 'confidence' | 'runsMax' | 'isScreening' | 'deciding'>;
   /** The most work for longer runs, if a search would rather try another value. */
   readonly sampleWork?: number | undefined;
   /** Selects the reasons that a search reports apart from its verdict. They do not end the procedure. */
@@ -66,6 +67,8 @@ interface Findings extends Pick<Decision, 'reasons' | 'shown' | 'followUp'> {
   readonly measured: Trial;
   /** Whether a step was left out, or did not end. */
   readonly isCutShort: boolean;
+  /** Results that replace those of the measured period, in which these expectations had nothing to check. */
+  readonly later?: readonly ExpectationResult[];
 }
 
 /** Decides a scenario from the runs of its measured period. It completes the sample, continues one seed and moves the faults. */
@@ -106,27 +109,29 @@ const ofPeriod = (question: Question, measured: Trial, followUp: FollowUp, isCut
 
 function* examine(question: Question, first: Trial, inquiry: Inquiry): Procedure<Findings> {
   const { isContinued } = first.scenario.timing!;
-  let measured = yield* sample(question, first, inquiry, isContinued);
+  let measured = yield* sample(question, yield* despiteJobs(question, first, inquiry), inquiry, isContinued);
   let facts: FollowUp = {};
+  let later: readonly ExpectationResult[] = [];
   const isBelowFloor = () =>
     !inquiry.isScreening && measured.evaluator.runs.length < measured.evaluator.floor;
-  const firm = () => reasonsOf(question, measured).filter((each) => !isAboutLater(each));
+  const firm = () => withLater(reasonsOf(question, measured), later).filter((each) => !isAboutLater(each));
   const found = (isCutShort: boolean): Findings => {
     const { duration } = first.scenario;
     const longer = measured.scenario.duration > duration && { extendedFrom_s: duration / SECOND };
-    return ofPeriod(question, measured, { ...longer, ...facts }, isCutShort);
+    return { ...ofPeriod(question, measured, { ...longer, ...facts }, isCutShort), later };
   };
   const missedIn = (shown: Trial): Findings => ({ ...found(true), shown, reasons: missesOf(shown).reasons });
 
   const goesOn = isContinued && (isGrowing(measured) || hasLastingLoad(measured.scenario));
-  if (firm().some(isFailure) || !isComplete(measured))
+  const hasFailed = firm().some((each) => isFailure(each) && !(goesOn && awaitsJob(each, measured.scenario)));
+  if (hasFailed || !isComplete(measured))
     return found(
       isBelowFloor() || canMove(measured.scenario) || (goesOn && needsLaterPeriods(measured, inquiry)),
     );
 
   if (goesOn) {
-    const { missed, unsettled, ...later } = yield* continueRun(measured, inquiry, question.isScouting);
-    facts = later;
+    const { missed, unsettled, ...rest } = yield* continueRun(measured, inquiry, question.isScouting);
+    facts = rest;
     if (missed) return missedIn(missed);
     if (isGrowing(measured)) {
       if (unsettled.some(isFailure)) return found(true);
@@ -135,6 +140,10 @@ function* examine(question: Question, first: Trial, inquiry: Inquiry): Procedure
       measured = yield* sample(question, plain, inquiry, unsettled.length === 0);
     }
     if (unsettled.length > 0) return { ...found(true), reasons: [...unsettled, ...firm()] };
+    const reached_s = facts.continuedTo_s ?? measured.scenario.duration / SECOND;
+    const test = yield* testDistantJobs(measured, reached_s * SECOND, inquiry);
+    if (test) [facts, later] = [withJobTest(facts, test, reached_s), test.results];
+    if (test?.missed) return missedIn(test.missed);
   }
 
   const reasons = firm();
@@ -152,7 +161,32 @@ function* examine(question: Question, first: Trial, inquiry: Inquiry): Procedure
   return { ...found(reasons.length > 0 && runs.length < FLOOR.seeds && isBelowFloor()), reasons };
 }
 
-function decisionOf({ scenario: stated }: Question, { measured, isCutShort, ...found }: Findings): Decision {
+function withJobTest({ notReached = [], ...facts }: FollowUp, test: JobTest, reached_s: number): FollowUp {
+  const others = notReached.filter(({ name }) => !test.paths.includes(name));
+  return {
+    ...facts,
+    shortened: test.shortened,
+    ...(test.missed && { heldUntil_s: reached_s }),
+    ...(others.length > 0 && { notReached: others }),
+  };
+}
+
+const withLater = (reasons: readonly Reason[], later: readonly ExpectationResult[]): readonly Reason[] =>
+  reasons.flatMap((reason): readonly Reason[] => {
+    const expectation = later.find(
+      ({ text }) => reason.kind === 'expectation' && reason.expectation.text === text,
+    );
+    return expectation === undefined
+      ? [reason]
+      : expectation.verdict === 'pass'
+        ? []
+        : [{ kind: 'expectation', expectation }];
+  });
+
+function decisionOf(
+  { scenario: stated }: Question,
+  { measured, isCutShort, later = [], ...found }: Findings,
+): Decision {
   const { reasons, shown, followUp } = found;
   // At other times, an expectation may have nothing to check. It then keeps its result from the measured period.
   const others = (shown === measured ? [] : shown.evaluator.expectations()).filter(
@@ -165,7 +199,7 @@ function decisionOf({ scenario: stated }: Question, { measured, isCutShort, ...f
     verdict: worst(reasons.map(verdictOfReason)),
     expectations: measured.evaluator
       .expectations()
-      .map((each) => others.find(({ text }) => text === each.text) ?? each)
+      .map((each) => [...others, ...later].find(({ text }) => text === each.text) ?? each)
       .map((each) => (isCutShort ? asCutShort(each) : each)),
     seeds: measured.evaluator.runs.map(({ seed }) => seed),
     settings:
@@ -193,6 +227,16 @@ function repeated(
 ): Procedure<Trial> {
   const seeds = hasFixedRuns ? runs.map(({ seed }) => seed) : seedsOf(runs[0]!.seed, SEEDS.max);
   return trialOf(scenario, models, seeds, hasFixedRuns ? undefined : { ...stopping, isScreening, workLeft });
+}
+
+/** Completes a sample that has ended early because an expectation must wait for scheduled work. */
+function* despiteJobs(question: Question, first: Trial, inquiry: Inquiry): Procedure<Trial> {
+  const { scenario, evaluator } = first;
+  if (!scenario.timing!.isContinued || !reasonsOf(question, first).some((each) => awaitsJob(each, scenario)))
+    return first;
+  const deciding = scenario.expect.filter((_, i) => evaluator.expectations()[i]!.checked > 0);
+  const stopping = { ...question.stopping, deciding };
+  return yield* repeated({ ...question, stopping }, first, { ...scenario }, inquiry);
 }
 
 /** Brings runs that have only screened a design up to the floor, and lengthens runs that end too early to decide. */

@@ -16,6 +16,7 @@ import {
   SEEDS,
 } from '../../../src/experiment/evaluate/budget.js';
 import { CHOICES_MAX, CLEAR_FACTOR, SEEDS_PER_CHOICE } from '../../../src/experiment/evaluate/stopping.js';
+import { schedulesOf } from '../../../src/experiment/run/schedules.js';
 import type { RunSummary } from '../../../src/experiment/run/summary.js';
 import { FOLLOWED_MAX } from '../../../src/experiment/verdict/continuation.js';
 import { LENGTH_MIN, LENGTH_WITHOUT_RATE, RECOVERY_MAX } from '../../../src/experiment/verdict/horizon.js';
@@ -43,7 +44,7 @@ expect: [ "p99(users) < 100ms in every 10s" ]`;
 
 interface System {
   /** The value of every bound in a run, in ms. `noise` is standard normal, and times are in seconds. */
-  value?(run: { noise: number; from: number; to: number; faultAt: number }): number;
+  value?(run: { noise: number; from: number; to: number; faultAt: number; jobAt: number }): number;
   /** The use of a resource whose limit is 1,000. */
   use?(second: number): number;
   readonly eventsPerSecond?: number;
@@ -56,7 +57,13 @@ function recordOf(
 ): RunSummary {
   const { warmUp, duration, faults } = scenario;
   const run = { from: warmUp / SECOND, to: duration / SECOND, faultAt: (faults[0]?.at ?? 0) / SECOND };
-  const own = MILLISECOND * value({ ...run, noise: normal(stream(seed)) });
+  const own =
+    MILLISECOND *
+    value({
+      ...run,
+      jobAt: (schedulesOf(scenario)[0]?.period ?? Infinity) / SECOND,
+      noise: normal(stream(seed)),
+    });
   const step = windowStep(duration);
   const levels = use && times(Math.floor(duration / step), (i) => use(((i + 1) * step) / SECOND));
   return {
@@ -239,14 +246,31 @@ describe('without a duration, a run', () => {
     });
   });
 
-  test('follows one seed through a whole period of a job that is too rare for all, as far as the ceiling allows', () => {
+  describe('of a job that is too rare for all seeds', () => {
     const job = { ...open, 'nodes.api.params.schedule': '{ reindex: 15min }' };
-    const system: System = { eventsPerSecond: 25_000, value: ({ to }) => (to > 900 ? 900 : 50) };
-    const { verdict, from, to } = verdictOf(system, job);
-    expect([verdict, to - from]).toEqual(['fail', 900]);
-    expect(verdictOf(system, { ...job, effort: '0.5' })).toMatchObject({
-      verdict: 'pass',
-      followUp: { notReached: [{ kind: 'timer', at_s: 900 }] },
+    const distant = { ...job, effort: '0.5' };
+    const harmful: System = { eventsPerSecond: 25_000, value: ({ to, jobAt }) => (to > jobAt ? 900 : 50) };
+
+    test('is a whole period of one seed, as far as the ceiling allows', () => {
+      const { verdict, from, to } = verdictOf(harmful, job);
+      expect([verdict, to - from]).toEqual(['fail', 900]);
+    });
+
+    test('is otherwise a shorter period, which the replay states', () => {
+      const { verdict, followUp, settings, from, to } = verdictOf(harmful, distant);
+      const { names, period_s } = followUp.shortened!;
+      expect([verdict, names]).toEqual(['fail', ['reindex of api']]);
+      expect([from < period_s, to > period_s, to < 2 * period_s]).toEqual([true, true, true]);
+      expect(settings).toContainEqual({ path: 'nodes.api.params.schedule.reindex', value: `${period_s}s` });
+    });
+
+    test('passes without a warning if the job does no harm', () => {
+      const { verdict, followUp } = verdictOf({ eventsPerSecond: 25_000 }, distant);
+      expect([verdict, followUp.shortened?.names, followUp.notReached]).toEqual([
+        'pass',
+        ['reindex of api'],
+        undefined,
+      ]);
     });
   });
 

@@ -4,7 +4,7 @@ import { put } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { ifMistake, type LoadedScenario } from '../../../scenario/source.js';
-import { isMovable, withTimes } from '../../../scenario/timing.js';
+import { isMovable, withShortened, withTimes } from '../../../scenario/timing.js';
 import { createEvaluator, type Evaluator } from '../../evaluate/evaluator.js';
 import { addsRuns } from '../../evaluate/stopping.js';
 import { theoryOf } from '../../predict/theory.js';
@@ -184,7 +184,7 @@ function withCommonWarmUp(base: () => Point, runner: Runner) {
 /** Gives a variant the times of `shown`, and the expectations that apply then. */
 function atTimesOf(shown: Scenario | undefined, variant: LoadedScenario, isChanged: boolean): LoadedScenario {
   if (shown?.timing === undefined) return variant;
-  const { scenario } = variant;
+  const scenario = withShortened(variant.scenario, shown.timing.shortened);
   const { warmUp, warmUpBy, duration, timing } = shown;
   const faultAt = ({ faults }: Scenario) => faults.find(isMovable)?.at ?? 0;
   const times = {
