@@ -72,7 +72,14 @@ export function pointMetrics(result: SweepResult): PointMetrics {
   const standard = standardMetrics(result);
   const { metric } = sweptBound(result) ?? {};
   if (metric === undefined) return standard;
-  const rowOf = ({ rows }: SweepPoint) => rows.find((row) => isRowOf(metric, row));
+  const rowOf = ({ rows, expectations }: SweepPoint) => {
+    const own = rows.find((row) => isRowOf(metric, row));
+    // Runs that are too short for a precise value can still decide a bound, with a wider interval.
+    const decided = expectations.find(
+      (each) => each.metric?.name === metric.name && each.verdict !== 'inconclusive',
+    );
+    return own?.missing === 'too short' && decided?.metric?.value != null ? decided.metric : own;
+  };
   const isShown = standard.statistics.some((metric) =>
     result.points.every((point) => metric.rowOf(point) === rowOf(point)),
   );

@@ -207,7 +207,10 @@ const leadOf = (result: SweepResult, { at }: SweepPoint): string =>
     : `At ${settingsText(result, namingParameters(result), at, true)}`;
 
 function steadinessWarnings(result: SweepResult): Overview['warnings'] {
-  const { points } = result;
+  const points = result.points.filter(
+    ({ steadiness, verdict, expectations }) =>
+      steadiness?.kind !== 'too short' || verdict !== 'pass' || expectations.length === 0,
+  );
   const count = (kind: string) => points.filter(({ steadiness }) => steadiness?.kind === kind).length;
   const at = (kind: string) =>
     hasVariantsOnly(result) && count(kind) === 1

@@ -1,4 +1,4 @@
-/** A sweep does not present a bound as met where a growing backlog has ended its checks. */
+/** A sweep presents a bound as met only where the runs have decided it. */
 import { expect, test } from 'vitest';
 import { designs } from '../../support/designs.js';
 
@@ -19,4 +19,17 @@ test.each([
 ])('with %s workers, the line is: %s', (counts, line) => {
   const { output } = runCommand('sweep', TEXT, '--vary', `nodes.worker.count=${counts}`, '--runs', '3');
   expect(output).toContain(line);
+});
+
+test('a bound that short runs have decided shows its value, without a warning', () => {
+  const text = `
+duration: 30s
+continue: false
+nodes: { api: { model: service, params: { cores: 1, operations: [ compute exponential(10ms) ] } } }
+clients: { users: { target: api, arrivals: poisson(50/s), timeout: 10min } }
+expect: [ mean(users) < 20s ]`;
+  const loads = 'clients.users.arrivals=poisson(50/s),poisson(97/s)';
+  const { output } = runCommand('sweep', text, '--vary', loads, '--runs', '3');
+  expect(output).toMatch(/poisson\(97\/s\) +\d+ ms/);
+  expect(output).not.toContain('Warning');
 });
