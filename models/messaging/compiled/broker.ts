@@ -96,12 +96,11 @@ class BrokerContext extends NodeContext {
     private readonly broker: Broker,
   ) {
     const { world } = server.tier;
-    const { members, params, timers, disk } = server.node.ctx;
+    const { members, params, timers } = server.node.ctx;
     super(world, server.id, members, server.id);
     this.attach();
     Object.assign(this, { params, timers });
-    this.disk.sync = (done, isGroupCommit) =>
-      this.syncing === 0 ? this.startSync(done as Synced) : disk.sync(done, isGroupCommit);
+    this.disk.sync = this.startSync.bind(this);
   }
 
   override ok(request: RequestMessage, value: Json): void {
@@ -139,11 +138,16 @@ class BrokerContext extends NodeContext {
     courier.send(message as RequestMessage);
   }
 
-  private startSync({ writes }: Synced): void {
+  /** A sync that replaces a slow one takes the usual path. */
+  private startSync(done: Message, isGroupCommit: boolean): void {
     const { node, tier } = this.server;
+    if (this.syncing > 0) {
+      node.ctx.disk.sync(done, isGroupCommit);
+      return;
+    }
     const time = node.disk.startSync(tier.loop.now) - tier.loop.now;
     if (time > 0) tier.world.recorder.duration(node.group.name, 'disk sync', time);
-    this.syncing = writes;
+    this.syncing = (done as Synced).writes;
     tier.loop.after(time, this.syncEnd);
   }
 

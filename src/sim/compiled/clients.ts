@@ -229,6 +229,8 @@ export class CompiledClients implements Clients {
     this.started++;
     countOperation?.();
     const session = this.sessions.take(client.number);
+
+    // The record.
     const pending = operations.beginIn(
       part ?? operations.partOf(op.name, world.keyClasses.of(key)),
       key,
@@ -239,6 +241,7 @@ export class CompiledClients implements Clients {
     world.work.onArrival?.(client.node, 1);
     this.regions?.began(client.number, session.number);
     world.recorder.onArrival?.('client');
+
     if (limits !== undefined && this.started - this.ended > limits.maxInFlight) {
       this.shed(client, pending);
       return;

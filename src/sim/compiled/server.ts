@@ -77,11 +77,13 @@ export class Server implements Endpoint {
       tier.deliverAsMessage(request, from, node);
       return;
     }
+
     // The record: one arrival, unless it comes from the same group.
     const count = from >= this.firstMember && from <= this.lastMember ? 0 : 1;
     const cell = this.epoch === tier.loop.epoch ? this.cell! : this.cellFor(count);
     cell.offered += count;
     cell.completed++;
+
     if (
       request.extras === undefined &&
       request.caller !== undefined &&

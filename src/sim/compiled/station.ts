@@ -1,7 +1,7 @@
 /**
  * A resource of a compiled node: servers with a FIFO queue. It equals `world/resource/station.ts` with `plain.ts`.
  *
- * A station either does work, like cores, or is held, like threads. A request that waits to hold one has no job yet.
+ * A station either does work, like cores, or is held, like the threads of a service. A request that waits to hold one has no job yet.
  */
 
 import { makeRoom } from '../../analysis/record/durations.js';
@@ -149,6 +149,7 @@ export class Station implements OpenStation {
   /** A job leaves its server, and the next one gets it. */
   private leave(job: Job): void {
     const { loop } = this;
+
     // The record: the usual visit goes into the current cell.
     if (
       this.epoch === loop.epoch &&
@@ -161,6 +162,7 @@ export class Station implements OpenStation {
       if (visits.size === visits.batch.length) makeRoom(visits);
       visits.batch[visits.size++] = loop.now - job.arrivedAt;
     } else this.recordVisit(job);
+
     if (this.spans !== undefined) this.spans.left(job);
     if (this.level.leave() === true) this.admitNext();
   }

@@ -1,6 +1,7 @@
+/** Values by a whole number below 2^53, in the order in which they were added. It takes half the memory of a `Map`. */
+
 import { objectList } from '../../../../src/model/index.js';
 
-/** Values by a whole number below 2^53, in the order in which they were added. It takes half the memory of a `Map`. */
 export class IdTable<Value> {
   /**
    * @param slots a hash table with linear probing, which is at most half full. It holds positions in the lists, plus 1.
