@@ -26,7 +26,7 @@ export const periodText = (
       `the budget allowed only ${formatCount(belowFloor.runs, 'seed')}${belowFloor.operations > 0 ? `, with ${formatCount(belowFloor.operations, 'operation')}` : ''}`,
     extendedFrom_s && `${timeText(extendedFrom_s)} did not decide`,
     continuedTo_s && `continued to ${timeText(continuedTo_s)}`,
-    shortened && `${shortened.names.join(', ')} tried at ${timeText(shortened.period_s)}`,
+    shortened && `${shortened.names.join(', ')} tried with a period of ${timeText(shortened.period_s)}`,
     faultTimes && `faults tried at ${formatCount(faultTimes, 'other time')}`,
   ]
     .filter(Boolean)

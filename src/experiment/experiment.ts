@@ -392,7 +392,7 @@ function experimentOf(
 
 /** Runs at other times may check fewer expectations than the file has. */
 const withAllExpectations = (result: Result, decision: Decision | undefined): Result =>
-  decision && (isElsewhere(decision) || decision.followUp.shortened)
+  decision && (isElsewhere(decision) || decision.awaitsJobs)
     ? { ...result, expectations: decision.expectations }
     : result;
 

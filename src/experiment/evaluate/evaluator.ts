@@ -126,7 +126,7 @@ export function createEvaluator(scenario: Scenario, options: EvaluatorOptions = 
       return floor;
     },
     get wanted() {
-      if (lost.length > 0 || (runs.length > 0 && isConclusive(scenario, runs.at(-1)!)))
+      if (lost.length > 0 || (runs.length > 0 && isConclusive(scenario, runs.at(-1)!, options)))
         return runs.length + lost.length;
       if (runs.length >= wanted && runs.length > checked)
         [checked, wanted] = [runs.length, runsWanted(scenario, evidence, standard, floor, options)];
@@ -326,12 +326,21 @@ export const isNamedBy = (expectations: readonly Expectation[], { group, rule }:
   );
 
 /** Whether one run alone prevents a pass, because it violates a safety property or was not completed. */
-function isConclusive({ expect, observe }: Scenario, { stopped, violations, evaluations }: KeptRun): boolean {
+function isConclusive(
+  { expect, observe }: Scenario,
+  { stopped, violations, evaluations }: KeptRun,
+  { deciding = expect }: EvaluatorOptions,
+): boolean {
   const isTolerated = (violation: ViolationRecord) => isNamedBy(observe, violation);
   return (
     stopped !== undefined ||
     !violations.every(isTolerated) ||
-    expect.some((each, i) => !isStatistical(each) && evaluations[i]!.verdict === 'fail')
+    expect.some(
+      (each, i) =>
+        !isStatistical(each) &&
+        evaluations[i]!.verdict === 'fail' &&
+        (evaluations[i]!.checked > 0 || deciding.includes(each)),
+    )
   );
 }
 

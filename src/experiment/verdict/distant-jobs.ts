@@ -13,14 +13,14 @@ import { roundUp } from '../../analysis/stats/round-up.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import { isStatistical } from '../../scenario/expectations/bounded.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { withShortened } from '../../scenario/timing.js';
+import { withShortened, withTimes } from '../../scenario/timing.js';
 import { SEEDS } from '../evaluate/budget.js';
 import { outcomeOfPeriod } from '../evaluate/reasons.js';
 import { continuing } from '../run/earlier.js';
 import { pathOf, schedulesOf } from '../run/schedules.js';
 import { seedsOf } from '../run/simulate.js';
 import { confirmedMiss, laterPeriod, precautionReach } from './continuation.js';
-import { durationWanted, GROWTH, isOfWholeRun, LEAD } from './needs.js';
+import { durationWanted, GROWTH, isOfWholeRun, LEAD, workTimesOf } from './needs.js';
 import {
   checking,
   durationFor,
@@ -45,10 +45,24 @@ const jobsAfter = (end: Instant, scenario: Scenario) =>
   scenario.expect.length === 0 ? [] : schedulesOf(scenario).filter(({ period }) => period > end);
 
 /** Whether a reason is an expectation with nothing to check, for which scheduled work is still to come. */
-export const awaitsJob = (reason: Reason, scenario: Scenario): boolean =>
+const awaitsJob = (reason: Reason, scenario: Scenario): boolean =>
   reason.kind === 'expectation' &&
   reason.expectation.checked === 0 &&
   jobsAfter(scenario.duration, scenario).length > 0;
+
+/** The results of such expectations until a test has decided them. */
+export const awaitedIn = (reasons: readonly Reason[], scenario: Scenario): ExpectationResult[] =>
+  reasons.flatMap((each) =>
+    each.kind === 'expectation' && awaitsJob(each, scenario) ? { ...each.expectation, ...AWAITED } : [],
+  );
+
+const NOT_YET = 'nothing was checked before its scheduled work';
+const AWAITED: Partial<ExpectationResult> = {
+  verdict: 'inconclusive',
+  observed: NOT_YET,
+  seeds: [],
+  reason: { kind: 'check', explanation: NOT_YET },
+};
 
 /**
  * Returns `undefined` if there is no such work, or if the budget ends before a test has decided.
@@ -72,14 +86,15 @@ export function* testDistantJobs(
   const reach =
     unchecked.length > 0 ? durationFor(inquiry.workLeft / SEEDS.min, measured) : precautionReach(measured);
   const shortest = Math.min(...jobs.map(({ period }) => period));
-  const most = Math.min(shortest, reach / 2);
-  for (const period of periodsUpTo(most, Math.min(shortest, roundUp(scenario.duration)))) {
+  const first = Math.min(shortest, roundUp(scenario.duration));
+  const most = Math.min(shortest, Math.max(reach / 2, meetsFault(first, scenario) ? GROWTH * first : 0));
+  for (const period of periodsUpTo(most, first).filter((each) => !meetsFault(each, scenario))) {
     const variant = laterPeriod(withShortened(scenario, { paths, period }), 2 * period - lead);
     const trial = yield* trialOf(variant, models, [seed]);
     if (!isComplete(trial)) break;
     const test = { paths, shortened: { names, period_s: period / SECOND }, results: [] };
     const hasEnded = (trial.evaluator.runs[0]!.schedules ?? []).every(
-      (each) => each.period !== period || each.longest < period - lead,
+      (each) => each.period !== period || (each.ended > 0 && each.longest < period - lead),
     );
     if (isSuspected(trial)) {
       // Work that outlasts its period meets its next start, which may break a property that the file's period keeps.
@@ -89,11 +104,12 @@ export function* testDistantJobs(
       const firm = yield* trialOf(continuing(trial, checking(variant, expect)), models, [seed]);
       const missed = yield* confirmedMiss(firm, inquiry);
       if (missed) return { ...test, missed };
-    } else if (hasEnded && isOver(trial)) {
+    } else if (hasEnded && isOver(trial, period)) {
       const expect = variant.expect.filter(({ text }) => unchecked.includes(text));
       if (expect.length === 0) return test;
       const { isScreening, workLeft } = inquiry;
-      const all = continuing(trial, checking(variant, expect));
+      // An expectation about the schedule needs the end of the period.
+      const all = continuing(trial, checking(withTimes(variant, { duration: 2 * period + lead }), expect));
       const sample = yield* trialOf(all, models, seedsOf(seed, SEEDS.max), { isScreening, workLeft });
       return { ...test, results: sample.evaluator.expectations() };
     }
@@ -107,12 +123,23 @@ function periodsUpTo(most: Duration, first: Duration): Duration[] {
   return next > first ? [first, ...periodsUpTo(most, next)] : [first];
 }
 
-/** Whether the effects of the work have ended too. It begins in the middle of the run, and no queue may be longer than before. */
-function isOver(trial: Trial): boolean {
+/** Whether a test would meet a temporary fault, which the file keeps far from the work. */
+const meetsFault = (period: Duration, { faults }: Scenario): boolean =>
+  faults.some(
+    ({ at, duration, repeats }) =>
+      duration !== undefined && !repeats && at < 2 * period && at + duration >= period,
+  );
+
+/**
+ * Whether the effects of the work have ended too. The period must be long against the slowest work. The work begins in the middle of
+ * the run, and no queue may be longer than before.
+ */
+function isOver(trial: Trial, period: Duration): boolean {
   const { scenario, evaluator } = trial;
   const remains = ({ kind, levels, grain }: Stock) =>
     kind === 'queue' && levels.at(-1)! > grain + Math.max(...levels.slice(0, levels.length / 2));
   return (
+    period >= GROWTH * (workTimesOf(scenario).at(-1) ?? 0) &&
     !evaluator.steadiness.stocks.all().some(remains) &&
     outcomeOfPeriod(scenario, evaluator).reasons.every((each) => durationWanted(each, trial) === 0)
   );

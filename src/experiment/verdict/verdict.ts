@@ -16,7 +16,7 @@ import { changesOf, hasLastingLoad } from '../run/course.js';
 import { continuing } from '../run/earlier.js';
 import { seedsOf } from '../run/simulate.js';
 import { continueRun, needsLaterPeriods } from './continuation.js';
-import { awaitsJob, type JobTest, testDistantJobs } from './distant-jobs.js';
+import { awaitedIn, type JobTest, testDistantJobs } from './distant-jobs.js';
 import { canMove, moveFaults } from './moves.js';
 import { dueAt, durationWanted, isGrowing } from './needs.js';
 import {
@@ -60,6 +60,8 @@ export interface Decision extends Outcome {
   readonly shown: Trial;
   /** The settings with which the file has the times of those runs. */
   readonly settings: readonly Setting[];
+  /** Whether some results are not those of the measured period, in which their scheduled work has not run. */
+  readonly awaitsJobs: boolean;
 }
 
 /** What the steps have found. `shown` is the trial that gives the reasons. */
@@ -111,20 +113,22 @@ function* examine(question: Question, first: Trial, inquiry: Inquiry): Procedure
   const { isContinued } = first.scenario.timing!;
   let measured = yield* sample(question, yield* despiteJobs(question, first, inquiry), inquiry, isContinued);
   let facts: FollowUp = {};
-  let later: readonly ExpectationResult[] = [];
+  const goesOn = isContinued && (isGrowing(measured) || hasLastingLoad(measured.scenario));
+  let later: readonly ExpectationResult[] = goesOn
+    ? awaitedIn(reasonsOf(question, measured), measured.scenario)
+    : [];
   const isBelowFloor = () =>
     !inquiry.isScreening && measured.evaluator.runs.length < measured.evaluator.floor;
   const firm = () => withLater(reasonsOf(question, measured), later).filter((each) => !isAboutLater(each));
   const found = (isCutShort: boolean): Findings => {
     const { duration } = first.scenario;
     const longer = measured.scenario.duration > duration && { extendedFrom_s: duration / SECOND };
-    return { ...ofPeriod(question, measured, { ...longer, ...facts }, isCutShort), later };
+    const own = ofPeriod(question, measured, { ...longer, ...facts }, isCutShort);
+    return { ...own, reasons: withLater(own.reasons, later), later };
   };
   const missedIn = (shown: Trial): Findings => ({ ...found(true), shown, reasons: missesOf(shown).reasons });
 
-  const goesOn = isContinued && (isGrowing(measured) || hasLastingLoad(measured.scenario));
-  const hasFailed = firm().some((each) => isFailure(each) && !(goesOn && awaitsJob(each, measured.scenario)));
-  if (hasFailed || !isComplete(measured))
+  if (firm().some(isFailure) || !isComplete(measured))
     return found(
       isBelowFloor() || canMove(measured.scenario) || (goesOn && needsLaterPeriods(measured, inquiry)),
     );
@@ -142,7 +146,7 @@ function* examine(question: Question, first: Trial, inquiry: Inquiry): Procedure
     if (unsettled.length > 0) return { ...found(true), reasons: [...unsettled, ...firm()] };
     const reached_s = facts.continuedTo_s ?? measured.scenario.duration / SECOND;
     const test = yield* testDistantJobs(measured, reached_s * SECOND, inquiry);
-    if (test) [facts, later] = [withJobTest(facts, test, reached_s), test.results];
+    if (test) [facts, later] = [withJobTest(facts, test, reached_s), [...test.results, ...later]];
     if (test?.missed) return missedIn(test.missed);
   }
 
@@ -201,6 +205,7 @@ function decisionOf(
       .expectations()
       .map((each) => [...others, ...later].find(({ text }) => text === each.text) ?? each)
       .map((each) => (isCutShort ? asCutShort(each) : each)),
+    awaitsJobs: later.length > 0,
     seeds: measured.evaluator.runs.map(({ seed }) => seed),
     settings:
       shown === measured && followUp.extendedFrom_s === undefined ? [] : timeSettings(stated, shown.scenario),
@@ -232,7 +237,7 @@ function repeated(
 /** Completes a sample that has ended early because an expectation must wait for scheduled work. */
 function* despiteJobs(question: Question, first: Trial, inquiry: Inquiry): Procedure<Trial> {
   const { scenario, evaluator } = first;
-  if (!scenario.timing!.isContinued || !reasonsOf(question, first).some((each) => awaitsJob(each, scenario)))
+  if (!scenario.timing!.isContinued || awaitedIn(reasonsOf(question, first), scenario).length === 0)
     return first;
   const deciding = scenario.expect.filter((_, i) => evaluator.expectations()[i]!.checked > 0);
   const stopping = { ...question.stopping, deciding };

@@ -229,14 +229,14 @@ export class CompiledClients implements Clients {
     this.started++;
     countOperation?.();
     const session = this.sessions.take(client.number);
-
-    // The record.
     const pending = operations.beginIn(
       part ?? operations.partOf(op.name, world.keyClasses.of(key)),
       key,
       client.number,
     ) as Pending;
     pending.session = session;
+
+    // The record.
     pending.recorded = this.recorder.invoke(session.number, spec, loop.now, loop.now);
     world.work.onArrival?.(client.node, 1);
     this.regions?.began(client.number, session.number);

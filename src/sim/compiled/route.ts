@@ -138,7 +138,7 @@ export class Route implements DirectSender {
     request.caller = caller;
     request.dueAt = now;
 
-    // The record and the timeout.
+    // The record, and the list that finds timeouts.
     const cell = this.epoch === tier.loop.epoch ? this.cell! : this.openCell();
     cell.due++;
     cell.attempts++;
@@ -147,9 +147,9 @@ export class Route implements DirectSender {
       calls.port.guard(ledger.inProgress, 'calls in progress');
     if (request.timeoutSeq === UNLISTED) tier.direct.add(request);
     if (now + this.timeout < timeouts.earliest) timeouts.wakeAt(now + this.timeout);
+
     if (identity !== undefined) this.identify(request, identity, source);
     if (this.isWatched === true) this.sent(request);
-
     if (this.isChecked === true || tier.tryTransmit(request) === false)
       tier.transmit(this.from, request.server.id, request);
   }
@@ -165,9 +165,10 @@ export class Route implements DirectSender {
       return;
     }
 
+    if (this.isWatched === true) this.succeeded(request);
+
     // The record of this call.
     tier.network.delivered++;
-    if (this.isWatched === true) this.succeeded(request);
     tier.calls.ledger.completed++;
     if (outcome !== DEGRADED && this.epoch === loop.epoch && request.dueAt >= loop.epochStart) {
       const cell = this.cell!;
