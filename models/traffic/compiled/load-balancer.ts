@@ -90,8 +90,13 @@ export const balancerLowering: Lowering = {
 
 class Balancer implements Behaviour {
   free: Proxied | undefined = undefined;
+  /** Whether the picker alone chooses for a first attempt, and failures eject no server. */
+  readonly isPickerAlone: boolean;
 
-  constructor(readonly own: Server) {}
+  constructor(readonly own: Server) {
+    const { like, maxFails } = (own.node.ctx as Ctx).params;
+    this.isPickerAlone = like === 'none' && maxFails === 0;
+  }
 
   receive(request: Request): void {
     const job = this.free ?? this.create(request);
@@ -99,14 +104,14 @@ class Balancer implements Behaviour {
     this.free = job.nextFree;
     job.source = request;
     job.tried = NONE;
-    job.result = undefined;
+    job.result = job.sentAt = undefined;
     job.begin();
   }
 
   /** The guard on the tasks of a node also counts health checks, so only the general engine knows when it is reached. */
   private create(request: Request): Proxied {
     if (this.own.tasks > 0.9 * BACKLOG_MAX) this.own.tier.giveUp('so many requests at one load balancer');
-    return new Proxied(this, request, this.own.node.ctx.params);
+    return new Proxied(this, request);
   }
 
   started(): void {
@@ -128,29 +133,24 @@ const hasWeight = ({ weight }: { weight: number }) => weight > 0;
 /** A request on its way through the balancer. */
 class Proxied implements Job, Caller {
   server: Job['server'] = undefined;
-  since = -0;
+  /** The start of its latest attempt, if that was not at its arrival. */
+  sentAt: number | undefined = undefined;
   nextFree: Proxied | undefined = undefined;
   tried = NONE;
   result: Job['result'] = undefined;
   /** Set during a first attempt that the picker alone has decided. */
   private picker: State['levels'][number]['picker'] | undefined = undefined;
 
-  /** Whether the picker alone chooses for a first attempt, and failures eject no server. */
-  private readonly isPickerAlone: boolean;
-
   constructor(
     private readonly balancer: Balancer,
     public source: Request,
-    { like, maxFails }: Ctx['params'],
-  ) {
-    this.isPickerAlone = like === 'none' && maxFails === 0;
-  }
+  ) {}
 
   /** Does what `attempt` does, in fewer steps if it can. */
   begin(): void {
-    const { own } = this.balancer;
+    const { own, isPickerAlone } = this.balancer;
     const state = own.node.state as State;
-    const level = this.isPickerAlone === true && state.levels.length === 1 ? state.levels[0] : undefined;
+    const level = isPickerAlone === true && state.levels.length === 1 ? state.levels[0] : undefined;
     const server =
       level !== undefined && level.usable > 0 ? level.picker.pick(hasWeight, this.request) : undefined;
     if (server === undefined) {
@@ -167,7 +167,6 @@ class Proxied implements Job, Caller {
 
   private send(state: State, server: NonNullable<Job['server']>): void {
     const { own } = this.balancer;
-    this.since = own.tier.loop.now;
     noteAttempt(state, server, own.node.ctx);
     own.relay(this, server.id, state.policies.request);
   }
@@ -178,6 +177,7 @@ class Proxied implements Job, Caller {
     const ctx = own.node.ctx as Ctx;
     const server = this.server ?? choose(state, this, ctx);
     this.picker = undefined;
+    this.sentAt = own.tier.loop.now;
     if (typeof server !== 'object') {
       this.reject(own, state, server);
       return;
@@ -186,7 +186,7 @@ class Proxied implements Job, Caller {
     this.send(state, server);
   }
 
-  answered({ outcome, result }: Request): void {
+  answered({ outcome, result, dueAt }: Request): void {
     const { balancer, picker } = this;
     // The picker is replaced when a group changes its size.
     if (picker === undefined || picker !== (balancer.own.node.state as State).levels[0]?.picker) {
@@ -194,7 +194,7 @@ class Proxied implements Job, Caller {
       return;
     }
     const server = this.server!;
-    picker.attemptEnded?.(server, balancer.own.tier.loop.now - this.since);
+    picker.attemptEnded?.(server, balancer.own.tier.loop.now - dueAt);
     balancer.own.respond(this.source, outcome!, result);
     server.active--;
     server.load--;
@@ -222,7 +222,7 @@ class Proxied implements Job, Caller {
     if (!own.isLate(this.source)) {
       if (failed !== undefined) this.tried = [...this.tried, server];
       const retry = failed && retryOf(state, this, server, failed, ctx);
-      if (!this.isPickerAlone) observe(state, server, failed, retry !== undefined, ctx);
+      if (!this.balancer.isPickerAlone) observe(state, server, failed, retry !== undefined, ctx);
       if (retry !== undefined) {
         ctx.count('retries');
         if (retry.moves) freeSlot(state, this, ctx);
@@ -244,6 +244,9 @@ class Proxied implements Job, Caller {
     this.release();
   }
 
+  get since(): number {
+    return this.sentAt ?? this.source.at;
+  }
   get request(): Job['request'] {
     return this.source.shared;
   }

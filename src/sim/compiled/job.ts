@@ -45,9 +45,8 @@ export class Job implements Event {
   /** If the node's speed has ever changed, the node's work time at which it is done, and the `seq` of its first event. */
   ends: number | undefined = undefined;
   order: number | undefined = undefined;
-  /** The station at which it holds a server, and the arrival there. */
+  /** The station at which it holds a server. It has arrived there at `request.at`. */
   held: Pick<Place, 'free'> | undefined = undefined;
-  askedAt: Instant = -0;
   /** How long it has waited at each. They are `undefined` if a server was free. */
   waited: Duration | undefined = undefined;
   waitedToHold: Duration | undefined = undefined;

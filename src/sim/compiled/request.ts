@@ -91,15 +91,22 @@ export const RECENT = -2;
 
 /** The tier uses it again when the reply has arrived. */
 export class Request implements Packet, Event {
-  /** While it waits at a station, `at` is its arrival there. An unused request leads to the `next` unused one. */
+  /** While it is at a node, `at` is its arrival there. An unused request leads to the `next` unused one. */
   at: Instant = -0;
   seq = 0;
   next: Event | undefined = undefined;
 
+  // At the caller. `caller` is set for as long as the call is direct; see `route.ts`.
   sender: Sender;
+  caller: Caller | undefined = undefined;
+  dueAt: Instant = -0;
+  /** The `seq` of its timeout event, or else `UNLISTED` or `RECENT`; see `direct.ts`. */
+  timeoutSeq = UNLISTED;
+  id = 0;
+
+  // The message.
   server: Receiver;
   op: Op;
-  id = 0;
   key: Json | undefined = undefined;
   value: Json = null;
   sequence = 0;
@@ -117,12 +124,6 @@ export class Request implements Packet, Event {
   result: Json = null;
   /** The tokens that it has gathered. */
   seen: Tokens | undefined = undefined;
-
-  // At the caller. `caller` is set for as long as the call is direct; see `route.ts`.
-  caller: Caller | undefined = undefined;
-  dueAt: Instant = -0;
-  /** The `seq` of its timeout event, or else `UNLISTED` or `RECENT`; see `direct.ts`. */
-  timeoutSeq = UNLISTED;
 
   constructor(sender: Sender, server: Receiver, op: Op) {
     this.sender = sender;

@@ -90,12 +90,8 @@ export class Station implements OpenStation {
 
   /** Asks for a thread or a connection until the job ends. If the request must wait, its job proceeds when it has one. */
   hold(request: Request): Job | undefined {
-    if (this.level.enter() === false) {
-      request.at = this.loop.now;
-      return void this.wait(Infinity, request);
-    }
+    if (this.level.enter() === false) return void this.wait(Infinity, request);
     const job = this.grant(request);
-    job.askedAt = this.loop.now;
     job.waitedToHold = undefined;
     return job;
   }
@@ -117,7 +113,7 @@ export class Station implements OpenStation {
 
   free(job: Job): void {
     job.held = undefined;
-    job.arrivedAt = job.askedAt;
+    job.arrivedAt = job.request.at;
     job.waited = job.waitedToHold;
     this.leave(job);
   }
@@ -173,7 +169,6 @@ export class Station implements OpenStation {
     this.first = waiter.next as Job | Request | undefined;
     if (waiter.isMessage) {
       const job = this.grant(waiter);
-      job.askedAt = waiter.at;
       job.waitedToHold = loop.now - waiter.at;
       loop.after(0, job);
     } else {
@@ -261,7 +256,7 @@ export class Station implements OpenStation {
     for (const each of [
       ...this.waiters(),
       ...this.working(),
-      ...holding.sort((a, b) => a.askedAt - b.askedAt),
+      ...holding.sort((a, b) => a.request.at - b.request.at),
     ]) {
       const visit = this.visitOf(each);
       if (this.series !== undefined) this.visitsOf(visit.class).dropped(visit, 'crash');
@@ -349,7 +344,7 @@ export class Station implements OpenStation {
   }
 
   private arrivalOf(each: Job | Request): Instant {
-    return each.isMessage ? each.at : each.held === this ? each.askedAt : each.arrivedAt;
+    return each.isMessage ? each.at : each.held === this ? each.request.at : each.arrivedAt;
   }
 
   /** The visit so far of a job or a request that is present. */

@@ -165,6 +165,7 @@ export class Tier implements Carrier {
     const server = this.servers[to]!;
     const request = this.take(this.engineAt(message.from), server, this.op(message.name ?? message.f));
     const extras = request.withExtras();
+    request.at = this.loop.now;
     request.id = message.id;
     request.key = message.key;
     request.value = message.value ?? null;

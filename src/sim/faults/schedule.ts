@@ -61,7 +61,9 @@ export function scheduleFaults(world: World, faults: readonly Fault[]): FaultPla
   const admin = createAdministrator(world);
   /** The occurrences of each entry of the file. Events name both, so they do not depend on the number of repetitions. */
   const entries: { readonly occurrences: Planned[]; post?: Kernel['post'] }[] = [];
+  /** The faults that have begun. `activeSince` removes those that have ended, and keeps their latest end. */
   const begun = objectList<Planned>();
+  let lastEnd = Number.NEGATIVE_INFINITY;
   const plannedAt = (i: number, k: number) => entries[i]!.occurrences[k]!;
   const end = kernel.handler((i, k) => {
     const planned = plannedAt(i, k);
@@ -119,13 +121,18 @@ export function scheduleFaults(world: World, faults: readonly Fault[]): FaultPla
     records: (runEnd, all = faults) =>
       mapped(placesOf(all), ([i, k]) => recordOf(world, plannedAt(i, k), runEnd)),
     activeSince(from) {
-      for (let i = 0; i < begun.length; i++) {
-        const { active, endedAt = Infinity } = begun[i]!;
-        const period = active!.period?.();
-        if (active!.period === undefined ? endedAt >= from : period && (period.to ?? Infinity) >= from)
-          return true;
+      for (let i = begun.length - 1; i >= 0; i--) {
+        const { active, endedAt } = begun[i]!;
+        if (active!.period !== undefined) {
+          const period = active!.period();
+          if (period !== undefined && (period.to ?? Infinity) >= from) return true;
+        } else if (endedAt === undefined) return true;
+        else {
+          lastEnd = Math.max(lastEnd, endedAt);
+          begun.splice(i, 1);
+        }
       }
-      return false;
+      return lastEnd >= from;
     },
   };
 }
