@@ -44,11 +44,11 @@ const RECENT = 1024;
  */
 const SCORED_MAX = 64;
 
-/** Rendezvous hashing follows no product, so a number needs no text and no particular hash function. */
+/** Rendezvous hashing follows no product, so a number needs no text and no particular hash function. It reads only the bits. */
 const numberAsKey = (key: number, salt: number) => ({
   text: '',
-  high: mix32(key ^ salt ^ 0x9e3779b1),
-  low: mix32(key / 2 ** 32 + key),
+  high: mix32(key ^ salt ^ 0x9e3779b1) | 0,
+  low: mix32(key / 2 ** 32 + key) | 0,
 });
 
 function createHolders(group: Group): Holders {

@@ -32,8 +32,11 @@ export function failureOf({ unknownOutcome, tokens }: Operation, last: Response)
 }
 
 /** Replaces a failure with the value of a fallback. */
-export function substituted(failure: Response, value: Response['value']): Response {
-  return { ...failure, status: 'ok', value, degraded: true, meta: undefined };
+export function substituted(
+  { error, code, failure, tokens, from }: Response,
+  value: Response['value'],
+): Response {
+  return { status: 'ok', value, error, code, failure, meta: undefined, degraded: true, tokens, from };
 }
 
 /**
