@@ -67,7 +67,7 @@ describe('the README', () => {
   });
 
   test('its console blocks match the real output, and its property test passes only with the fix', () => {
-    // The search for a remedy takes over a minute. `guides.slow.test.ts` checks one for a smaller design.
+    // The search for a remedy takes too long for the gate. `guides.slow.test.ts` checks one for a smaller design.
     const shorter = { 'daily(480/s': '--no-advice --no-report --runs 1' };
     const ran = runAll('README.md', project, { hasReports: true, shorter });
     expect(ran.map(({ code }) => code)).toEqual([0, 1, 0, 1]);
