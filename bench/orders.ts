@@ -1,5 +1,5 @@
 /**
- * Compares Foretell with a hand-written event loop and with SimPy on `scenarios/services/orders.yaml`.
+ * Compares both engines of Foretell with a hand-written event loop and with SimPy on `scenarios/services/orders.yaml`.
  *
  *     npm run bench -- orders
  *
@@ -22,7 +22,7 @@ const SIMPY_SECONDS = 200;
 const RATE_PER_S = 250;
 const WARM_UP_S = 5;
 
-function foretell(): Measured {
+function foretell(...options: readonly string[]): Measured {
   const { cpuMs, stdout } = measureNode([
     `${ROOT}/dist/bundle/cli.js`,
     'run',
@@ -33,6 +33,7 @@ function foretell(): Measured {
     '1',
     '--no-report',
     '--json',
+    ...options,
   ]);
   const { rows } = JSON.parse(stdout) as Result;
   const latency = (share: number) =>
@@ -64,6 +65,7 @@ const simpy = (): Measured =>
 
 const contenders = Object.entries({
   Foretell: foretell,
+  'general engine': () => foretell('--engine', 'general'),
   'hand-written loop': loop,
   ...(python && { SimPy: simpy }),
 });

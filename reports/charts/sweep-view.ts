@@ -83,7 +83,10 @@ export function sweepView(
   const layout = layoutOf(result, form);
   if (layout === undefined) return undefined;
   const listed = (typeof metrics === 'function' ? metrics(result, layout) : metrics).map(
-    ({ at, ...metric }): Metric => ({ ...metric, at: typeof at === 'string' ? meanOfMeasure(at) : at }),
+    ({ at, ...metric }): Metric => ({
+      ...metric,
+      at: orDeciding(typeof at === 'string' ? meanOfMeasure(at) : at),
+    }),
   );
   const points = pointsOf(layout.variants);
   const present = listed.filter(({ at, expectation }) => expectation !== undefined || points.some(at));
@@ -113,6 +116,18 @@ export function sweepView(
     facets,
   };
 }
+
+/** Where runs are too short for a precise value, a metric has the one that has decided its bound, as in the tables. */
+const orDeciding =
+  (at: RowAt): RowAt =>
+  (point) => {
+    const row = at(point);
+    if (row?.missing !== 'too short') return row;
+    const { metric, verdict } = boundOn(row, point.expectations) ?? {};
+    if (metric?.value == null || verdict === 'inconclusive') return row;
+    const { missing: _, ...rest } = row;
+    return { ...rest, value: metric.value, ciLow: metric.ciLow, ciHigh: metric.ciHigh };
+  };
 
 function layoutOf(result: SweepResult, form: SweepChartDefinition['form']): Layout | undefined {
   const numeric = axisOf(result);

@@ -243,11 +243,6 @@ interface Outcome {
   readonly at: readonly SweepPoint[];
   /** The number of points at which the expectation was evaluated. */
   readonly evaluated: number;
-  /**
-   * The points in `at` whose runs are too short to measure the value, but long enough to show whether it meets the
-   * bound.
-   */
-  readonly rough: readonly SweepPoint[];
   /** The points in `at` where it has held only so far, because a failure has ended the checks. */
   readonly cutShort: readonly SweepPoint[];
 }
@@ -259,11 +254,8 @@ function outcomesOf({ points }: SweepResult): Outcome[] {
     const verdicts = points.flatMap((point) => verdictAt(point) ?? []);
     const verdict = worst(verdicts);
     const at = points.filter((point) => verdictAt(point) === verdict);
-    const isRough = (point: SweepPoint) =>
-      counterpart(expectation, point.expectations)?.metric?.missing === 'too short';
-    const rough = verdict === 'pass' ? at.filter(isRough) : [];
     const cutShort = at.filter((point) => counterpart(expectation, point.expectations)?.isCutShort);
-    return { text: expectation.text, verdict, at, evaluated: verdicts.length, rough, cutShort };
+    return { text: expectation.text, verdict, at, evaluated: verdicts.length, cutShort };
   });
 }
 
@@ -298,7 +290,6 @@ function otherFailureText(result: SweepResult): string | undefined {
     verdict: 'fail',
     at,
     evaluated: points.length,
-    rough: [],
     cutShort: [],
   });
   const why = firstReasonText(first);
@@ -311,9 +302,7 @@ function otherFailureText(result: SweepResult): string | undefined {
 function checksOf(outcomes: readonly Outcome[], areVariants: boolean, stated: string | undefined): Check[] {
   const where = (each: Outcome) =>
     (areVariants ? `in ${each.at.length} of ${counted(each.evaluated, 'variant')}` : `at ${shareOf(each)}`) +
-    (each.rough.length > 0 ? ` (${each.rough.length} by a rough estimate)` : '') +
     (each.cutShort.length > 0 ? ` (${each.cutShort.length} only so far)` : '');
-  const rough = [...new Set(outcomes.flatMap((each) => each.rough))];
   const cutShort = [...new Set(outcomes.flatMap((each) => each.cutShort))];
   const [first] = outcomes;
   if (outcomes.length > 1 && outcomes.every(({ verdict }) => verdict === 'pass'))
@@ -321,7 +310,7 @@ function checksOf(outcomes: readonly Outcome[], areVariants: boolean, stated: st
       {
         verdict: 'pass',
         text: `${outcomes.length} expectations`,
-        observed: `hold ${where({ ...first!, rough, cutShort })}`,
+        observed: `hold ${where({ ...first!, cutShort })}`,
         ...(cutShort.length > 0 && { isCutShort: true }),
       },
     ];
@@ -332,9 +321,7 @@ function checksOf(outcomes: readonly Outcome[], areVariants: boolean, stated: st
       text: each.text,
       observed: `${verbs[each.verdict]} ${where(each)}`,
       ...(each.cutShort.length > 0 && { isCutShort: true }),
-      ...(each.text === stated &&
-        each.verdict !== 'inconclusive' &&
-        each.rough.length === 0 && { besideAnswer: '' }),
+      ...(each.text === stated && each.verdict !== 'inconclusive' && { besideAnswer: '' }),
     })),
   );
 }

@@ -82,9 +82,19 @@ const parameterColumns = (result: SweepResult): StudyColumn<SweepPoint>[] =>
 
 const VERDICT = verdictColumn(undefined, left('verdict', 9.5));
 
+/** Runs end when the bounds are decided. Other metrics may need longer, which would only cast doubt on the verdict. */
+const isUnmeasuredAtPass = ({ points }: SweepResult, { rowOf }: PointMetric): boolean =>
+  points.some(
+    (point) =>
+      point.verdict === 'pass' && point.expectations.length > 0 && rowOf(point)?.missing === 'too short',
+  );
+
 function pointTable(result: SweepResult): Table {
   const { statistics, main } = pointMetrics(result);
-  const heaviest = statistics.toSorted((a, b) => b.weight - a.weight).slice(0, METRICS_MAX);
+  const heaviest = statistics
+    .filter((each) => !isUnmeasuredAtPass(result, each))
+    .sort((a, b) => b.weight - a.weight)
+    .slice(0, METRICS_MAX);
   const metrics = statistics.filter((each) => each === main || heaviest.includes(each));
   const titleOf = titlesOf(mainResourceTitle(result.points));
   return studyTable(notable(result), [
@@ -99,7 +109,9 @@ function pointTable(result: SweepResult): Table {
 /** One column per expectation, with a mark where it fails. Remaining room goes to the usual metrics. */
 function variantTable(result: SweepResult, compared: readonly ExpectationResult[]): Table {
   const shown = compared.slice(0, METRICS_MAX);
-  const usual = supportingMetrics(result, shown).slice(0, METRICS_MAX - shown.length);
+  const usual = supportingMetrics(result, shown)
+    .filter((each) => !isUnmeasuredAtPass(result, each))
+    .slice(0, METRICS_MAX - shown.length);
   const titleOf = titlesOf(mainResourceTitle(result.points));
   const cell = (each: ExpectationResult) => (point: SweepPoint) => {
     const { metric } = counterpart(each, point.expectations) ?? {};

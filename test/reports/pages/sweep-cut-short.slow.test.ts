@@ -21,15 +21,22 @@ test.each([
   expect(output).toContain(line);
 });
 
-test('a bound that short runs have decided shows its value, without a warning', () => {
-  const text = `
+test.each([
+  ['mean', /holds at both points/],
+  ['p99', /The p99 latency of users .*97 per s/s],
+])(
+  'a bound on the %s that short runs have decided shows its value, without a warning',
+  (statistic, answer) => {
+    const text = `
 duration: 30s
 continue: false
 nodes: { api: { model: service, params: { cores: 1, operations: [ compute exponential(10ms) ] } } }
 clients: { users: { target: api, arrivals: poisson(50/s), timeout: 10min } }
-expect: [ mean(users) < 20s ]`;
-  const loads = 'clients.users.arrivals=poisson(50/s),poisson(97/s)';
-  const { output } = runCommand('sweep', text, '--vary', loads, '--runs', '3');
-  expect(output).toMatch(/poisson\(97\/s\) +\d+ ms/);
-  expect(output).not.toContain('Warning');
-});
+expect: [ ${statistic}(users) < 20s ]`;
+    const loads = 'clients.users.arrivals=poisson(50/s),poisson(97/s)';
+    const { output } = runCommand('sweep', text, '--vary', loads, '--runs', '3');
+    expect(output).toMatch(/poisson\(97\/s\) +[\d.]+ m?s/);
+    expect(output).toMatch(answer);
+    expect(output).not.toContain('Warning');
+  },
+);

@@ -109,7 +109,7 @@ test('a growing backlog is not attributed to the load, because a fault may cause
   );
 });
 
-test('a variant whose runs are too short is named in the answer, and its pass is marked as rough', () => {
+test('a variant whose runs are too short is named in the answer', () => {
   const row = { metric: 'latency', of: 'users', operation: 'all', quantile: 0.99 } as const;
   const points = [22, null].map((value, i) => {
     const found = {
@@ -126,5 +126,22 @@ test('a variant whose runs are too short is named in the answer, and its pass is
   const sweep = sweepOf('Designs', '', [words('design', 'design', ['a', 'b'])], points);
   const output = sweepSummary(sweep, { width: 200, color: false }).replace(/\s+/g, ' ');
   expect(output).toContain('with design = a, but is not measurable with design = b');
-  expect(output).toContain('holds in 2 of 2 variants (1 by a rough estimate)');
+});
+
+test('the first table omits a metric without a bound that a passing point has not measured', () => {
+  const key = { metric: 'latency', of: 'users', operation: 'all', quantile: 0.99 } as const;
+  const p99 = { value: 80, unit: 'ms', ciLow: null, ciHigh: null } as const;
+  const metric = { ...lag(0).metric!, ...p99, name: 'p99(users)', row: key };
+  const expectations = [{ ...checked('p99(users) < 1s', true), metric }];
+  const withMedian = (median: Partial<Row>) => {
+    const rows = [
+      { ...key, ...p99 },
+      { ...key, ...p99, quantile: 0.5, ...median },
+    ] as Row[];
+    const points = [0, 1].map((i) => ({ ...point([i], rows, ['1']), expectations }));
+    const sweep = sweepOf('Designs', '', [words('design', 'design', ['a', 'b'])], points);
+    return sweepSummary(sweep, { width: 200, color: false });
+  };
+  expect(withMedian({ value: 22 })).toMatch(/ p50\b.*\n.* 22.0 ms/);
+  expect(withMedian({ value: null, missing: 'too short' })).not.toContain('too short');
 });
