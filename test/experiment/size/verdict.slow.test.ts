@@ -128,12 +128,18 @@ describe('a failure after the measured period', () => {
     expect(comparisonFinding(result)).toContain('fails in A after');
   });
 
+  const monthly = REPORT.replace('report: 10s', 'report: 30d').replace(/^faults:.*/m, '');
+
+  test('moves the answer if a monthly job causes it', async () => {
+    const { answer, nextCheaper } = await size(monthly, 'nodes.db.params.cores=1..3');
+    expect([answer!.number, nextCheaper!.followUp!.shortened!.names]).toEqual([2, ['report of db']]);
+  });
+
   test('that no run can reach is named beside the answer', async () => {
-    const { answer, variants: steps } = await size(
-      REPORT.replace('report: 10s', 'report: 30d'),
-      'nodes.db.params.cores=2..3',
-    );
-    expect(stepWarnings(answer, steps)).toEqual([expect.stringContaining('nodes.db.params.schedule')]);
+    const text = monthly.replace('compute 1s', 'wait 20d, compute 1s');
+    const { answer, variants: steps } = await size(text, 'nodes.db.params.cores=1..3');
+    expect(answer!.number).toBe(1);
+    expect(stepWarnings(answer, steps)).toEqual([expect.stringContaining('report (20 days)')]);
   });
 });
 
