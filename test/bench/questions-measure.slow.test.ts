@@ -26,7 +26,7 @@ test('runs on worker threads count, and so does the unfinished work of a stopped
   expect(four.answerMs).toBeLessThanOrEqual(four.endMs);
   expect(seven.operations - four.operations).toBe(3 * 1234);
 
-  const endless = '--jobs 1 --runs 1 --set duration=1h --set clients.users.maxOperations=3600000';
+  const endless = '--jobs 1 --runs 1 --set duration=10h --set clients.users.maxOperations=36000000';
   const stopped = await run(endless, four.endMs + seven.endMs);
   expect(stopped).toMatchObject({
     error: undefined,
