@@ -117,7 +117,7 @@ export function sweepView(
   };
 }
 
-/** Where runs are too short for a precise value, a metric has the one that has decided its bound, as in the tables. */
+/** Where runs are too short for a precise value, a metric has the one that has decided its bound. */
 const orDeciding =
   (at: RowAt): RowAt =>
   (point) => {
