@@ -31,6 +31,7 @@ import { changesOf, endOf, hasLastingLoad, longestCycle } from '../run/course.js
 import { continuing } from '../run/earlier.js';
 import { unfinishedPlans } from '../run/plans.js';
 import { coverageOf, schedulesOf } from '../run/schedules.js';
+import { earlyEnd, endAfterChanges } from './lengths.js';
 import {
   driftsOf,
   dueAt,
@@ -204,8 +205,10 @@ function needsAfter(
   // Rare slow work causes episodes, which runs that are short against it never see.
   const long = GROWTH * (workTimesOf(scenario).at(-1) ?? 0);
   const isShort = length < long && duration < FLOOR.seeds * long && scenario.expect.some(isStatistical);
+  const mayEndEarly = scenario.timing!.isChosen && earlyEnd(scenario) !== undefined;
   const precautions: Need[] = [
     ...(isShort ? [{ end: longer }] : []),
+    ...(mayEndEarly && duration < endAfterChanges(scenario) ? [{ end: endAfterChanges(scenario) }] : []),
     // Any stage of a plan may do harm, so no period is skipped.
     ...unfinishedPlans(scenario, last.evaluator.runs).map(
       ({ name, group }): Need => ({ end: next, subject: { kind: 'plan', name: `${name} of ${group}` } }),

@@ -19,7 +19,8 @@ import { CHOICES_MAX, CLEAR_FACTOR, SEEDS_PER_CHOICE } from '../../../src/experi
 import { schedulesOf } from '../../../src/experiment/run/schedules.js';
 import type { RunSummary } from '../../../src/experiment/run/summary.js';
 import { FOLLOWED_MAX } from '../../../src/experiment/verdict/continuation.js';
-import { LENGTH_MIN, LENGTH_WITHOUT_RATE, RECOVERY_MAX } from '../../../src/experiment/verdict/horizon.js';
+import { RECOVERY_MAX } from '../../../src/experiment/verdict/horizon.js';
+import { LENGTH_MIN, LENGTH_WITHOUT_RATE } from '../../../src/experiment/verdict/lengths.js';
 import { MOVES_MAX, SUSPECTS_MAX } from '../../../src/experiment/verdict/moves.js';
 import { GROWTH, LEAD } from '../../../src/experiment/verdict/needs.js';
 import { LENGTHENINGS_MAX } from '../../../src/experiment/verdict/verdict.js';
