@@ -6,7 +6,8 @@
  */
 import { appendFileSync } from 'node:fs';
 
-const OPERATIONS_PER_LINE = 1000;
+/** More frequent lines would slow the command down. */
+const OPERATIONS_PER_LINE = 20_000;
 
 let operations = 0;
 

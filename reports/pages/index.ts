@@ -193,6 +193,9 @@ export async function renderDesign(
   return { files: new Map([...files, ...writeChapters(design.scenario, chapters)]), unknownCharts: [] };
 }
 
+/** The last chart of each name. A command writes its report again when it adds to the result, with few changes. */
+const latest = new Map<string, { readonly json: string; readonly svg: string }>();
+
 /** Renders the chosen charts, as files and for the page. */
 async function draw<Data>(
   data: Data,
@@ -206,8 +209,11 @@ async function draw<Data>(
   const blocks: ChartBlock[] = [];
   for (const chart of drawn) {
     const spec = chart.spec(data);
-    const svg = await renderer.svg(chart.name, spec);
-    files.set(`charts/${chart.name}.vl.json`, `${JSON.stringify(spec, null, 1)}\n`);
+    const json = `${JSON.stringify(spec, null, 1)}\n`;
+    const known = latest.get(chart.name);
+    const svg = known?.json === json ? known.svg : await renderer.svg(chart.name, spec);
+    latest.set(chart.name, { json, svg });
+    files.set(`charts/${chart.name}.vl.json`, json);
     files.set(`charts/${chart.name}.svg`, svg);
     if (options.png) {
       const { png } = await import('./png.js');

@@ -120,10 +120,13 @@ function recoveryOfBound(bound: Expectation, series: Series, grid: Grid, fault: 
   const window = bound.kind === 'in every' ? bound.window : WINDOW;
   const holdsIn = testOf(bound, series, grid);
   const starts = grid.borders.slice(cellAt(grid, fault.from), -1);
-  const held = starts.map((from) => holdsIn({ from, to: from + window }));
-  const excess = starts.map((from, i) =>
-    holdsIn({ from, to: from + 1 }) && holdsIn({ from, to: grid.duration }) ? -Number(held[i]) : 1,
-  );
+  const cells = starts.map((from) => holdsIn({ from, to: from + 1 }));
+  // Pooling cells is slow, and cannot exceed an upper bound that each of them meets.
+  const isUpper = series.statistic === 'errors' || isLowerBetter(boundedBy(bound)!);
+  const holdsUntil = (i: number, to: Instant) =>
+    (isUpper && (starts[cells.indexOf(false, i)] ?? Infinity) >= to) || holdsIn({ from: starts[i]!, to });
+  const held = starts.map((from, i) => holdsUntil(i, from + window));
+  const excess = cells.map((isMet, i) => (isMet && holdsUntil(i, grid.duration) ? -Number(held[i]) : 1));
   const signal = { excess, significant: significantAmong(starts.length), isStrict: held.includes(false) };
   return starts[stepsToRecover([signal], cellAt(grid, fault.to) - cellAt(grid, fault.from))] ?? Infinity;
 }

@@ -65,8 +65,13 @@ function withOpenRun<T>(
   // The next run resets a real server.
   const canGoOn = scenario.timing && entry.run.canGoOn && !hasRealServer(scenario, models);
   if (canGoOn && (known || isFirst || alike.length < OPEN_SEEDS_MAX)) entries.push(entry);
-  const spare = entries.findIndex((each) => !each.isFirst && each !== entry && !alike.includes(each));
-  if (entries.length > RUNS_MAX) entries.splice(Math.max(0, spare), 1);
+  if (entries.length > RUNS_MAX) {
+    // The first seed of a thread may be a later one of its experiment. The file's own seed is the most likely to go on.
+    const others = entries.filter((each) => each !== entry && !alike.includes(each));
+    const spare =
+      others.find((each) => !each.isFirst) ?? others.find((each) => each.options.seed !== scenario.seed);
+    entries.splice(spare ? entries.indexOf(spare) : 0, 1);
+  }
   return result;
 }
 

@@ -34,8 +34,8 @@ export function createAssisted(here: Executor, workers: WorkerPool, isCold: bool
       const goesOn = earlierRun(job.point.scenario, job.seed) !== undefined;
       const isAway = goesOn && away.has(key);
       const ticket = createTicket();
-      // The same error reaches the caller from this thread.
-      if (isCold) warming ??= workers.offer(job, createTicket(), () => hasEnded).catch(() => {});
+      // A continuation is often the last run of a command. Any error reaches the caller from this thread too.
+      if (isCold && !goesOn) warming ??= workers.offer(job, createTicket(), () => hasEnded).catch(() => {});
       if (goesOn ? isAway : jobsHere > 0)
         workers.offer(job, ticket, isOver, advanced).then((outcome) => {
           if (outcome === undefined) return;
