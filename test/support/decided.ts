@@ -20,10 +20,11 @@ export function decidedBy(
   scenario: Scenario,
   runs?: number,
   models = builtin,
+  budget?: number,
 ): Decision {
   const hasFixedRuns = runs !== undefined;
   const seeds = seedsOf(scenario.seed, runs ?? SEEDS.max);
   const timed = runProcedureWith(chooseTimes(scenario, models), run);
   const measured = runProcedureWith(trialOf(timed, models, seeds, hasFixedRuns ? undefined : {}), run);
-  return runProcedureWith(decide({ scenario, models, hasFixedRuns }, measured), run);
+  return runProcedureWith(decide({ scenario, models, hasFixedRuns, budget }, measured), run);
 }

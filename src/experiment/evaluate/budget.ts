@@ -17,6 +17,13 @@ export const SEEDS = { min: 3, max: 200 } as const;
 export const CEILING = { general: 40_000_000, compiled: 100_000_000 } as const;
 
 /**
+ * The budget of a whole command, in ceilings. No verdict uses more than one. The points of a sweep and the failure modes of a
+ * report have equal shares. A search for a size or for remedies gives each verdict what is left. `run` has one ceiling and
+ * `remedies`, `compare` has two ceilings, and `report` is a `run`, a `search` and its `failureModes`.
+ */
+export const BUDGET = { remedies: 2, search: 3, sweep: 4, failureModes: 4 } as const;
+
+/**
  * A sample may use a share of the work that is left. A check without any sign of trouble gets a share of the ceiling, and so
  * does a value of a search that is close to its bound.
  */
@@ -38,6 +45,9 @@ export const ceilingOf = cached((scenario: Scenario): number => {
   const isBuiltIn = scenario.nodes.every(({ model }) => models.has(model));
   return effortOf(scenario) * CEILING[isBuiltIn ? engineOf(scenario, models, {}).name : 'general'];
 });
+
+export const budgetOf = (part: keyof typeof BUDGET, scenario: Scenario): number =>
+  BUDGET[part] * ceilingOf(scenario);
 
 export const workOf = ({ nodes }: Scenario, { events }: { readonly events: number }): number =>
   nodes.some(({ env }) => env) ? PROGRAM_WEIGHT * events : events;

@@ -12,7 +12,7 @@ import type { Runner } from '../run/runs.js';
 import { hasOpenTimes } from '../verdict/horizon.js';
 import { costOf, type Trial } from '../verdict/trials.js';
 import { runProcedure } from '../verdict/variants.js';
-import { type Decision, decide, decided } from '../verdict/verdict.js';
+import { type Decision, decide, decided, type Question } from '../verdict/verdict.js';
 
 /** If the time of a fault is among the varied paths, it is the subject of the question, and no fault moves. */
 export const withVariedFaultsPinned = (scenario: Scenario, varied: readonly string[]): Scenario =>
@@ -34,14 +34,14 @@ export const withPeriod = (scenario: Scenario, period: RunPeriod | undefined): S
  * Decides a variant. A varied duration is neither lengthened nor continued.
  * Returns `undefined` if the verdict of the measured period stands, or if the command is interrupted.
  *
- * @param work the variant's share of the ceiling; without it, the number of runs is fixed
+ * @param share that of a point of a sweep. Without `sampleWork`, the number of runs is fixed.
  */
 export async function decideVariant(
   stated: Point,
   { scenario, evaluator }: Trial,
   varied: readonly string[],
   runner: Runner,
-  work?: number,
+  share: Pick<Question, 'budget' | 'sampleWork'> = {},
 ): Promise<Decision | undefined> {
   const isKept = varied.includes('duration');
   if (evaluator.runs.length === 0 || (isKept && outcomeOfPeriod(scenario, evaluator).verdict !== 'pass'))
@@ -49,10 +49,10 @@ export async function decideVariant(
   const limited = isKept ? notContinued(scenario) : scenario;
   const measured = { scenario: withVariedFaultsPinned(limited, varied), evaluator };
   const runs =
-    work === undefined
+    share.sampleWork === undefined
       ? { hasFixedRuns: true }
-      : { stopping: { runsMax: seedsWithin(work, costOf(measured)) }, sampleWork: work };
-  return runProcedure(decide({ ...stated, ...runs }, measured), stated, runner);
+      : { stopping: { runsMax: seedsWithin(share.sampleWork, costOf(measured)) } };
+  return runProcedure(decide({ ...stated, ...runs, ...share }, measured), stated, runner);
 }
 
 /** Whether a backlog that grew in the measured period settled later. The metrics must then be read anew from the shown runs. */

@@ -61,7 +61,8 @@ export interface Inquiry {
   readonly models: Models;
   /** See `EvaluatorOptions`. */
   readonly isScreening: boolean;
-  /** The work that is left of the ceiling. It falls with each run. */
+  /** The work that the verdict may use, and what is left of it. That falls with each run. */
+  readonly budget: number;
   readonly workLeft: number;
 }
 

@@ -42,6 +42,8 @@ export interface Question {
   readonly isReplay?: boolean | undefined;
   /** The stopping rule of a search, for runs that replace the measured ones. */
   readonly stopping?: Pick<EvaluatorOptions, 'confidence' | 'runsMax' | 'isScreening' | 'deciding'>;
+  /** What the command's budget leaves for this verdict and its first runs. It gets at most the ceiling. */
+  readonly budget?: number | undefined;
   /** The most work for longer runs, if a search would rather try another value. */
   readonly sampleWork?: number | undefined;
   /** Selects the reasons that a search reports apart from its verdict. They do not end the procedure. */
@@ -62,6 +64,8 @@ export interface Decision extends Outcome {
   readonly settings: readonly Setting[];
   /** Whether some results are not those of the measured period, in which their scheduled work has not run. */
   readonly awaitsJobs: boolean;
+  /** The work of all runs after the first ones. */
+  readonly work: number;
 }
 
 /** What the steps have found. `shown` is the trial that gives the reasons. */
@@ -78,12 +82,10 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
   const { models, hasFixedRuns, stopping } = question;
   const { scenario, evaluator } = first;
   if (scenario.timing === undefined || question.isReplay || !isComplete(first))
-    return decisionOf(question, ofPeriod(question, first, {}));
-  const inquiry = {
-    models,
-    isScreening: Boolean(hasFixedRuns || stopping?.isScreening),
-    workLeft: ceilingOf(scenario) - evaluator.runs.length * costOf(first),
-  };
+    return decisionOf(question, ofPeriod(question, first, {}), 0);
+  const budget = Math.min(ceilingOf(scenario), question.budget ?? Infinity);
+  const workLeft = budget - evaluator.runs.length * costOf(first);
+  const inquiry = { models, isScreening: Boolean(hasFixedRuns || stopping?.isScreening), budget, workLeft };
   let guards: readonly Reason[] = [];
   const found = yield* watched(examine(question, first, inquiry), (run, own) => {
     const known = earlierRun(own, run.seed)?.duration ?? 0;
@@ -96,6 +98,7 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
     guards.length === 0 || found.reasons.some(isFailure)
       ? found
       : { ...found, reasons: [...guards, ...found.reasons], isCutShort: true },
+    workLeft - inquiry.workLeft,
   );
 }
 
@@ -190,6 +193,7 @@ const withLater = (reasons: readonly Reason[], later: readonly ExpectationResult
 function decisionOf(
   { scenario: stated }: Question,
   { measured, isCutShort, later = [], ...found }: Findings,
+  work: number,
 ): Decision {
   const { reasons, shown, followUp } = found;
   // At other times, an expectation may have nothing to check. It then keeps its result from the measured period.
@@ -206,6 +210,7 @@ function decisionOf(
       .map((each) => [...others, ...later].find(({ text }) => text === each.text) ?? each)
       .map((each) => (isCutShort ? asCutShort(each) : each)),
     awaitsJobs: later.length > 0,
+    work,
     seeds: measured.evaluator.runs.map(({ seed }) => seed),
     settings:
       shown === measured && followUp.extendedFrom_s === undefined ? [] : timeSettings(stated, shown.scenario),

@@ -9,6 +9,7 @@ import { SATURATED, VIOLATING_SHARE_MAX } from '../../../src/analysis/results/su
 import { ERRORS_MIN, OVERLOAD_MIN } from '../../../src/analysis/stats/drift.js';
 import {
   ALLOWANCE,
+  BUDGET,
   CEILING,
   FLOOR,
   PROGRAM_WEIGHT,
@@ -49,10 +50,12 @@ interface System {
   /** The use of a resource whose limit is 1,000. */
   use?(second: number): number;
   readonly eventsPerSecond?: number;
+  /** The second at which a long enough run shows the recovery from its fault. */
+  readonly recoversAt?: number;
 }
 
 function recordOf(
-  { value = () => 50, use, eventsPerSecond = 5000 }: System,
+  { value = () => 50, use, eventsPerSecond = 5000, recoversAt }: System,
   scenario: Scenario,
   seed: string,
 ): RunSummary {
@@ -74,6 +77,7 @@ function recordOf(
     events: eventsPerSecond * run.to,
     endedAt: duration,
     stopped: undefined,
+    ...(recoversAt && { recoveredAt: recoversAt < run.to ? recoversAt * SECOND : Infinity }),
     metrics: { ...emptyMetrics(scenario), runs: 1 },
     stocks: levels ? [{ group: 'api', name: 'threads', kind: 'use', limit: 1000, grain: 1, levels }] : [],
     evaluations: scenario.expect.map((each) =>
@@ -90,7 +94,7 @@ function recordOf(
   };
 }
 
-function verdictOf(system: System, settings: Settings = {}, runs?: number) {
+function verdictOf(system: System, settings: Settings = {}, runs?: number, budget?: number) {
   const read = parsed(FILE, settings);
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   const decision = decidedBy(
@@ -102,6 +106,8 @@ function verdictOf(system: System, settings: Settings = {}, runs?: number) {
     }),
     read.scenario,
     runs,
+    undefined,
+    budget,
   );
   const { warmUp, duration } = decision.shown.scenario;
   return { ...decision, runs: decision.seeds.length, from: warmUp / SECOND, to: duration / SECOND };
@@ -200,6 +206,15 @@ describe('a stock', () => {
     });
   });
 
+  test('is followed only as far as the share of the verdict in the budget of its command', () => {
+    const [small, large] = [1e6, 1e7].map((work) =>
+      verdictOf({ ...leak, eventsPerSecond: 5000 }, {}, 1, work),
+    );
+    expect([small!.verdict, large!.verdict]).toEqual(['inconclusive', 'fail']);
+    expect(small!.work).toBeLessThan(1e6);
+    expect(large!.work).toBeGreaterThan(1e6);
+  });
+
   test('is followed to its limit if that is within the ceiling, although twice the time is not', () => {
     const late: System = {
       eventsPerSecond: 25_000,
@@ -275,6 +290,32 @@ describe('without a duration, a run', () => {
     });
   });
 
+  describe('with a fault from 30 to 32 s', () => {
+    const fault = { ...open, faults: '[{ at: 30s, for: 2s, pause: api, pinned: true }]' };
+    // The usual time is 20 s, and a window has 10 s.
+    const busy = { ...fault, 'clients.users.arrivals': 'poisson(1000/s)' };
+
+    test('ends early if the system recovers at once, and one seed covers the usual time', () => {
+      expect(verdictOf({ recoversAt: 33 }, busy)).toMatchObject({
+        verdict: 'pass',
+        to: 47,
+        followUp: { continuedTo_s: 62 },
+      });
+    });
+
+    test('still finds a harm that comes after the early end', () => {
+      expect(verdictOf({ value: ({ to }) => (to > 55 ? 900 : 50) }, busy).verdict).toBe('fail');
+    });
+
+    test.each([
+      ['recovers slowly', { recoversAt: 40 }, busy, 62],
+      ['is not continued', {}, { ...busy, continue: 'false' }, 62],
+      ['needs the time for the floor', {}, fault, 110],
+    ])('lasts the usual time if the system %s', (_, system, settings, to) => {
+      expect(verdictOf(system, settings)).toMatchObject({ to, followUp: {} });
+    });
+  });
+
   test('covers a nightly batch', () => {
     const cron = { 'clients.cron': '{ target: api, arrivals: "every(24h, batch=1000)" }' };
     const { from, to } = verdictOf({ eventsPerSecond: 150 }, { ...open, ...cron });
@@ -303,7 +344,7 @@ test('the table in the documentation has the values of the code', () => {
     .match(/\d[\d,.]*/g)!
     .map((each) => Number(each.replaceAll(',', '')));
   expect(numbers).toEqual([
-    ...[FLOOR, SEEDS, CEILING, ALLOWANCE].flatMap(Object.values),
+    ...[FLOOR, SEEDS, CEILING, BUDGET, ALLOWANCE].flatMap(Object.values),
     RUN_OVERHEAD,
     PROGRAM_WEIGHT,
     SEEDS_PER_CHOICE,

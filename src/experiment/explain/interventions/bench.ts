@@ -5,6 +5,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { ifMistake, type LoadedScenario } from '../../../scenario/source.js';
 import { isMovable, withShortened, withTimes } from '../../../scenario/timing.js';
+import { budgetOf, workOf } from '../../evaluate/budget.js';
 import { createEvaluator, type Evaluator } from '../../evaluate/evaluator.js';
 import { addsRuns } from '../../evaluate/stopping.js';
 import { theoryOf } from '../../predict/theory.js';
@@ -75,22 +76,13 @@ export function createBench(
   runner: Runner,
   shown?: Scenario,
 ): Bench {
-  const loaded = new Map<string, LoadedScenario | undefined>();
+  const load = loaderOf({ source, settings }, shown);
   const followUps = { runs: 0, events: 0 };
   let runs = 0;
   let work = 0;
+  /** The work of all observed runs, as budgets count it. */
+  let observed = 0;
   let eventsMax = Infinity;
-  const load: Bench['load'] = (changes) => {
-    const key = JSON.stringify(changes);
-    try {
-      if (loaded.has(key)) return loaded.get(key);
-      const variant = source.loadAgain([...settings, ...changes]);
-      const isVoid = changes.length > 0 && outlastsGracePeriod(variant, load([])!);
-      return put(loaded, key, isVoid ? undefined : atTimesOf(shown, variant, changes.length > 0));
-    } catch (error) {
-      return put(loaded, key, ifMistake(undefined)(error));
-    }
-  };
   const pointOf = (changes: readonly Setting[], index: number, isLimited: boolean) => {
     const { scenario, models, modelFiles } = load(changes)!;
     const maxEvents = Math.min(scenario.maxEvents, isLimited ? eventsMax : Infinity);
@@ -119,6 +111,7 @@ export function createBench(
     for await (const { variant, collector, isComplete } of runVariants(plan, runner)) {
       const isChanged = variants[variant.index]!.length > 0;
       runs += Number(isChanged);
+      observed += workOf(variant.scenario, collector.evaluator.runs.at(-1) ?? { events: 0 });
       if (isChanged)
         work += Math.min(
           1,
@@ -139,7 +132,8 @@ export function createBench(
     decide(changes, seeds, wanted) {
       const stated = { ...source.loadAgain([...settings, ...changes]), name: source.file };
       const collect = (point: Point) => collectorOf(point, seeds.length, wanted);
-      const question = { ...stated, hasFixedRuns: !addsRuns(stated.scenario) };
+      const budget = budgetOf('remedies', stated.scenario) - observed - workOf(stated.scenario, followUps);
+      const question = { ...stated, hasFixedRuns: !addsRuns(stated.scenario), budget };
       return runVariant(stated, { seeds, collect, isPart: true, progress }, runner)
         .then(
           (measured) =>
@@ -155,6 +149,22 @@ export function createBench(
       return runs;
     },
   };
+}
+
+function loaderOf({ source, settings }: Editable, shown: Scenario | undefined): Bench['load'] {
+  const loaded = new Map<string, LoadedScenario | undefined>();
+  const load: Bench['load'] = (changes) => {
+    const key = JSON.stringify(changes);
+    try {
+      if (loaded.has(key)) return loaded.get(key);
+      const variant = source.loadAgain([...settings, ...changes]);
+      const isVoid = changes.length > 0 && outlastsGracePeriod(variant, load([])!);
+      return put(loaded, key, isVoid ? undefined : atTimesOf(shown, variant, changes.length > 0));
+    } catch (error) {
+      return put(loaded, key, ifMistake(undefined)(error));
+    }
+  };
+  return load;
 }
 
 /** Seeds that no search has used, and that an ordinary experiment does not reach. All confirmations share them. */

@@ -138,6 +138,7 @@ async function testedUntil(
     isMisled: false,
     isCostly: false,
     runsToHold: 0,
+    work: 0,
   })) {
     const lacksTime =
       each.evaluation.verdict === 'inconclusive' && each.probe.runs >= SEEDS.min && isProvisional(each);

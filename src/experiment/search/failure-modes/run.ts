@@ -14,7 +14,7 @@ import type { LoadedScenario, ScenarioFile } from '../../../scenario/source.js';
 import { withTimes } from '../../../scenario/timing.js';
 import { slowestTimerOf } from '../../collapse/triggers.js';
 import { assumedIn } from '../../evaluate/assumed.js';
-import { SEEDS } from '../../evaluate/budget.js';
+import { budgetOf, SEEDS } from '../../evaluate/budget.js';
 import { addsRuns } from '../../evaluate/stopping.js';
 import { type SeedOptions, seedsRequested } from '../../evaluate/until-ci.js';
 import { periodOf } from '../../explain/aggregate.js';
@@ -26,7 +26,7 @@ import { seedsOf } from '../../run/simulate.js';
 import { chooseTimes } from '../../verdict/horizon.js';
 import { checking, type Procedure, trialOf } from '../../verdict/trials.js';
 import { collectFinished, runProcedure, runVariant } from '../../verdict/variants.js';
-import { type Decision, decide, isElsewhere } from '../../verdict/verdict.js';
+import { type Decision, decide, isElsewhere, type Question } from '../../verdict/verdict.js';
 import { type Mode, modesOf, settingsFor } from './list.js';
 
 export interface FailureStudy extends Pick<SeedOptions, 'seed' | 'runs'> {
@@ -88,7 +88,7 @@ export async function runFailureModes(
   const waiting = modes.values();
   const work = async () => {
     for (const mode of waiting) {
-      const row = runner.stopped ? undefined : await runMode(mode, study, base, shared);
+      const row = runner.stopped ? undefined : await runMode(mode, 1 / modes.length, study, base, shared);
       if (row === undefined) continue;
       found.set(mode, row);
       onMode?.(soFar());
@@ -154,8 +154,10 @@ async function lengthOf(
   );
 }
 
+/** @param share that of the budget of all modes */
 async function runMode(
   mode: Mode,
+  share: number,
   study: FailureStudy,
   base: LoadedScenario,
   runner: Runner,
@@ -165,7 +167,8 @@ async function runMode(
   const point = pointOf(study, mode, settings);
   const hasFixedRuns = study.runs !== undefined || !addsRuns(point.scenario);
   const seeds = seedsRequested(hasFixedRuns ? study : { ...study, runs: RUNS_MAX }, point.scenario);
-  const found = await runProcedure(examine(point, seeds, hasFixedRuns), point, runner);
+  const budget = share * budgetOf('failureModes', point.scenario);
+  const found = await runProcedure(examine(point, seeds, { hasFixedRuns, budget }), point, runner);
   if (found === undefined || found.runs.length === 0) return undefined;
   const { scenario, decision, runs } = found;
   const { verdict, reasons, expectations, followUp } = decision;
@@ -192,10 +195,10 @@ async function runMode(
 function* examine(
   { scenario: stated, models }: Point,
   seeds: readonly string[],
-  hasFixedRuns: boolean,
+  question: Pick<Question, 'hasFixedRuns' | 'budget'>,
 ): Procedure<{ readonly scenario: Scenario; readonly decision: Decision; readonly runs: Runs }> {
   const scenario = yield* chooseTimes(stated, models);
-  const measured = yield* trialOf(scenario, models, seeds, hasFixedRuns ? undefined : STOPPING);
+  const measured = yield* trialOf(scenario, models, seeds, question.hasFixedRuns ? undefined : STOPPING);
   const collector = collect();
   yield {
     scenario,
@@ -205,7 +208,7 @@ function* examine(
   return {
     scenario,
     runs: collector.values,
-    decision: yield* decide({ scenario: stated, models, hasFixedRuns, stopping: STOPPING }, measured),
+    decision: yield* decide({ ...question, scenario: stated, models, stopping: STOPPING }, measured),
   };
 }
 

@@ -41,7 +41,7 @@ export function isProvisional({ evaluation, followUp }: TestedValue): boolean {
 export async function decideValue(
   value: TestedValue,
   options: SizeEvaluatorOptions & { readonly decide?: Decide; readonly hasStatedRuns?: boolean },
-  { isScouting = false, sampleWork }: Pick<Question, 'isScouting' | 'sampleWork'>,
+  { isScouting = false, ...limits }: Pick<Question, 'isScouting' | 'budget' | 'sampleWork'>,
 ): Promise<TestedValue | undefined> {
   const { decide, confidence, seeds, hasStatedRuns } = options;
   if (!isProvisional(value) || decide === undefined)
@@ -55,7 +55,7 @@ export async function decideValue(
       : !concernsValue(reason, trial.scenario);
   const stopping = { confidence, isScreening: isScouting, ...(hasStatedRuns && { runsMax: seeds.length }) };
   const decision = await decide(
-    { scenario: value.stated, stopping, isApart, isScouting, sampleWork },
+    { scenario: value.stated, stopping, isApart, isScouting, ...limits },
     trial,
     value.number,
   );
@@ -77,6 +77,7 @@ export async function decideValue(
     evaluation,
     probe,
     followUp,
+    followUpWork: decision.work,
     ...(Math.min(...excesses) < 0 && Math.max(...excesses) === Infinity && side && { isOverturned: true }),
     times: [...value.times, ...settings],
     ...(!isElsewhere(decision) && { duration: shown.scenario.duration }),

@@ -3,7 +3,7 @@
 import { isCloseCall } from '../../../analysis/results/reason-kinds.js';
 import type { ByEffort } from '../../../analysis/stats/crossing/fit.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { ALLOWANCE, ceilingOf, FLOOR, RUN_OVERHEAD, SEEDS } from '../../evaluate/budget.js';
+import { ALLOWANCE, budgetOf, ceilingOf, FLOOR, RUN_OVERHEAD, SEEDS } from '../../evaluate/budget.js';
 import type { StatedQueue } from '../../evaluate/steadiness/station.js';
 import { needsPilots } from '../../run/warm-up.js';
 import { hasOpenTimes } from '../../verdict/horizon.js';
@@ -34,6 +34,8 @@ interface SearchState {
   readonly isCostly: boolean;
   /** Fewer runs have been seen to hide a failure, so they are no sign that a value holds. */
   readonly runsToHold: number;
+  /** The work of all values before this round. */
+  readonly work: number;
 }
 
 /** The most by which the worth of a close value raises its budget. */
@@ -100,17 +102,19 @@ export async function* evidenceFor(
     const isEarly =
       (runs < SEEDS.min && (isMisled || !isCostly(trial))) ||
       (runs < state.runsToHold && tested.probe.excess < 0);
-    const sampleWork = isClose && verdict !== 'pass' ? work : undefined;
+    const limits = {
+      budget: budgetOf('search', stated) - state.work + runs * costOf(trial),
+      sampleWork: isClose && verdict !== 'pass' ? work : undefined,
+    };
     if (isMisled && runs <= SEEDS.min && (isLast || !isEarly) && isProvisional(tested)) {
-      const scouted = await decideValue(tested, options, { isScouting: true, sampleWork });
+      const scouted = await decideValue(tested, options, { ...limits, isScouting: true });
       if (scouted === undefined) return;
       yield scouted;
     } else if (isLast ? isProvisional(tested) : !isEarly && !Number.isNaN(tested.probe.excess))
       if (!isMisled || runs <= SEEDS.min) yield tested;
     if (isLast) {
       const decided =
-        (await asOverload(tested, options, sampleWork)) ??
-        (await decideValue(tested, options, { sampleWork }));
+        (await asOverload(tested, options, limits)) ?? (await decideValue(tested, options, limits));
       if (decided !== undefined) yield decided;
       return;
     }
@@ -126,10 +130,10 @@ export async function* evidenceFor(
 async function asOverload(
   tested: TestedValue,
   options: EvidenceOptions,
-  sampleWork: number | undefined,
+  limits: Parameters<typeof decideValue>[2],
 ): Promise<TestedValue | undefined> {
   if (!tested.evaluation.isGrowing || tested.probe.side !== 'fail') return undefined;
-  const scouted = await decideValue(tested, options, { isScouting: true, sampleWork });
+  const scouted = await decideValue(tested, options, { ...limits, isScouting: true });
   return scouted?.evaluation.verdict === 'fail'
     ? { ...scouted, probe: { ...scouted.probe, side: 'fail', isFinal: true } }
     : undefined;

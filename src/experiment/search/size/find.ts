@@ -11,7 +11,7 @@ import {
 } from '../../../analysis/stats/crossing.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { requestsOf } from '../../../sim/pods/resources.js';
-import { ALLOWANCE, ceilingOf } from '../../evaluate/budget.js';
+import { ALLOWANCE, ceilingOf, workOf } from '../../evaluate/budget.js';
 import { costOf } from '../../verdict/trials.js';
 import { areOpposed } from './conflict.js';
 import type { EvidenceOptions } from './evidence.js';
@@ -39,7 +39,7 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
   const values = new Map<number, { readonly stages: ReturnType<typeof evidenceFor>; tested: TestedValue }>();
   const tried = () => Array.from(values.values(), ({ tested }) => tested);
   const fineness = Math.max(1, PRECISION / (range.precision || PRECISION));
-  const state = { isMisled: false, isCostly: false, runsToHold: 0 };
+  const state = { isMisled: false, isCostly: false, runsToHold: 0, work: 0 };
   let refuted = 0;
   const problem: Problem = {
     range,
@@ -67,7 +67,12 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
     const failed = done.filter(({ tested }) =>
       isRefuted(values.get(tested.number)?.tested.probe, tested.probe),
     );
-    for (const each of done) values.set(each.tested.number, each);
+    for (const each of done) {
+      const before = values.get(each.tested.number)?.tested;
+      state.work += sampleWorkOf(each.tested) - (before ? sampleWorkOf(before) : 0);
+      state.work += each.tested.followUpWork ?? 0;
+      values.set(each.tested.number, each);
+    }
     if (done.length < round.length) return reported(crossingSoFar(problem), tried(), options, true);
     for (const { tested } of done) if (tested.probe.excess < 0) options.onPass?.(tested);
     state.isCostly ||= done.some(({ tested }) => isCostly(tested.evaluation.trial));
@@ -94,13 +99,16 @@ const isRefuted = (before: Probe | undefined, { excess, side, runs }: Probe): bo
 
 /** The share of a search's budget that these values have used. */
 function spentOn(tried: readonly TestedValue[]): number {
-  const trials = tried
-    .map(({ evaluation }) => evaluation.trial)
-    .filter(({ evaluator }) => evaluator.runs.length > 0);
-  if (trials.length === 0) return 0;
-  const budget = Math.max(ALLOWANCE.sample * ceilingOf(trials[0]!.scenario), RUNS_MIN * costOf(trials[0]!));
-  return sumOf(trials, (each) => each.evaluator.runs.length * costOf(each)) / budget;
+  const first = tried.find((each) => sampleWorkOf(each) > 0)?.evaluation.trial;
+  if (first === undefined) return 0;
+  return (
+    sumOf(tried, sampleWorkOf) /
+    Math.max(ALLOWANCE.sample * ceilingOf(first.scenario), RUNS_MIN * costOf(first))
+  );
 }
+
+const sampleWorkOf = ({ evaluation: { trial } }: TestedValue): number =>
+  sumOf(trial.evaluator.runs, (run) => workOf(trial.scenario, run));
 
 function probeOf(
   tested: TestedValue,

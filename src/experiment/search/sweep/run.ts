@@ -6,7 +6,7 @@ import { numbersFrom } from '../../../kernel/collect.js';
 import { quoted } from '../../../kernel/text.js';
 import { MILLISECOND } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { ceilingOf } from '../../evaluate/budget.js';
+import { budgetOf, ceilingOf } from '../../evaluate/budget.js';
 import { ROW_QUANTILES } from '../../evaluate/statistics/statistics.js';
 import { trafficOf } from '../../evaluate/traffic.js';
 import { precisionNote, seedsText } from '../../evaluate/until-ci.js';
@@ -116,7 +116,7 @@ async function runPoints(
       collector.trial,
       varied,
       runner,
-      workOf(variant.scenario),
+      { budget: budgetOf('sweep', variant.scenario) / size, sampleWork: workOf(variant.scenario) },
     );
     const shown = hasSettled(collector.trial, decision)
       ? await runVariant(
