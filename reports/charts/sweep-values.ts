@@ -4,6 +4,7 @@ import { withLowerBound } from '../../src/analysis/format.js';
 import type { ExpectationResult, MetricResult, Row } from '../../src/analysis/results/result.js';
 import { isRowOf } from '../../src/analysis/results/subject.js';
 import type { SweepPoint } from '../../src/analysis/results/sweep.js';
+import { whenText } from '../follow-up-text.js';
 import { tidy } from './axes.js';
 import type { BarCell } from './bar-table.js';
 import type { Variant } from './sweep-variants.js';
@@ -55,6 +56,24 @@ export function boundOn(
     all.find(({ metric }) => metric!.better === 'lower') ??
     all[0]
   );
+}
+
+/**
+ * A row with the value that has decided its bound, where that differs: it may come from other times, or from runs that are
+ * too short for a precise one.
+ */
+export function withDecidingValue(row: Row, { expectations, followUp }: SweepPoint): Row {
+  if (row.missing !== 'too short' && whenText(followUp) === undefined) return row;
+  const { metric, verdict } = boundOn(row, expectations) ?? {};
+  // An error rate is not the availability that bounds it.
+  if (
+    metric?.value == null ||
+    verdict === 'inconclusive' ||
+    !(isRowOf(metric, row) || isMeasureOf(metric, row))
+  )
+    return row;
+  const { missing: _, ...rest } = row;
+  return { ...rest, value: metric.value, ciLow: metric.ciLow, ciHigh: metric.ciHigh };
 }
 
 /** A value with its unit. Shares below 90 % get three digits, because more would be noise. */

@@ -8,7 +8,15 @@ import { groupedBy } from '../../src/kernel/collect.js';
 import { isLogAxis, spreadsWidely } from './axes.js';
 import { COLUMNS_MAX } from './bar-table.js';
 import { type Level, populationName } from './sweep-times.js';
-import { boundOn, curveOf, errorsOf, limitsOf, meanOfMeasure, type RowAt } from './sweep-values.js';
+import {
+  boundOn,
+  curveOf,
+  errorsOf,
+  limitsOf,
+  meanOfMeasure,
+  type RowAt,
+  withDecidingValue,
+} from './sweep-values.js';
 import { type Axis, axisOf, othersOf, settingsText, type Variant, variantsOf } from './sweep-variants.js';
 import { atMost } from './text.js';
 import { OKABE_ITO, SERIES } from './theme.js';
@@ -117,16 +125,11 @@ export function sweepView(
   };
 }
 
-/** Where runs are too short for a precise value, a metric has the one that has decided its bound. */
 const orDeciding =
   (at: RowAt): RowAt =>
   (point) => {
     const row = at(point);
-    if (row?.missing !== 'too short') return row;
-    const { metric, verdict } = boundOn(row, point.expectations) ?? {};
-    if (metric?.value == null || verdict === 'inconclusive') return row;
-    const { missing: _, ...rest } = row;
-    return { ...rest, value: metric.value, ciLow: metric.ciLow, ciHigh: metric.ciHigh };
+    return row && withDecidingValue(row, point);
   };
 
 function layoutOf(result: SweepResult, form: SweepChartDefinition['form']): Layout | undefined {

@@ -15,7 +15,7 @@ import {
   subjectName,
   subjectsOf,
 } from '../charts/sweep-times.js';
-import { whenText } from '../follow-up-text.js';
+import { withDecidingValue } from '../charts/sweep-values.js';
 
 export interface PointMetric {
   readonly title: string;
@@ -73,14 +73,9 @@ export function pointMetrics(result: SweepResult): PointMetrics {
   const standard = standardMetrics(result);
   const { metric } = sweptBound(result) ?? {};
   if (metric === undefined) return standard;
-  const rowOf = ({ rows, expectations, followUp }: SweepPoint) => {
-    const own = rows.find((row) => isRowOf(metric, row));
-    // The value that has decided a bound may come from other times, or from runs that are too short for a precise one.
-    const decided = expectations.find(
-      (each) => each.metric?.name === metric.name && each.verdict !== 'inconclusive',
-    );
-    const differs = own?.missing === 'too short' || whenText(followUp) !== undefined;
-    return differs && decided?.metric?.value != null ? decided.metric : own;
+  const rowOf = (point: SweepPoint) => {
+    const own = point.rows.find((row) => isRowOf(metric, row));
+    return own && withDecidingValue(own, point);
   };
   const isShown = standard.statistics.some((metric) =>
     result.points.every((point) => metric.rowOf(point) === rowOf(point)),
