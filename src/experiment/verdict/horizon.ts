@@ -70,8 +70,12 @@ export const hasOpenTimes = ({ timing }: Scenario): boolean => timing?.open.incl
 
 export const hasOpenWarmUp = ({ timing }: Scenario): boolean => timing?.open.includes('warmUp') === true;
 
-/** Returns the scenario with all its times fixed. */
-export function* chooseTimes(stated: Scenario, models: Models): Procedure<Scenario> {
+/**
+ * Returns the scenario with all its times fixed.
+ *
+ * @param known the duration of runs that exist already. An early end after a fault would only repeat them.
+ */
+export function* chooseTimes(stated: Scenario, models: Models, known?: Instant): Procedure<Scenario> {
   if (stated.timing?.recurring && hasOpenTimes(stated)) {
     // Pilot runs need no episodes.
     const { recurring, ...timing } = stated.timing;
@@ -82,7 +86,7 @@ export function* chooseTimes(stated: Scenario, models: Models): Procedure<Scenar
     return hasOpenWarmUp(stated)
       ? withTimes(stated, { warmUp: yield* warmUpWithin(stated, models) })
       : stated;
-  const chosen = yield* byPilotRuns(stated, models);
+  const chosen = yield* byPilotRuns(stated, models, known);
   // Reading the pilot run costs nothing in its own thread, whereas another would have to replay it.
   if (chosen.duration <= (earlierRun(chosen, stated.seed)?.endedAt ?? 0))
     yield* trialOf(chosen, models, [stated.seed]);
@@ -132,7 +136,7 @@ function reactionTime(pilot: Trial, models: Models): Duration {
   return failedUntil >= patience ? 0 : hasEnded ? Math.ceil(failedUntil / BEGINNING) : patience;
 }
 
-function* byPilotRuns(stated: Scenario, models: Models): Procedure<Scenario> {
+function* byPilotRuns(stated: Scenario, models: Models, known: Instant | undefined): Procedure<Scenario> {
   const { open } = stated.timing!;
   const planned = open.includes('at')
     ? { ...stated, faults: stated.faults.filter(({ at }) => at === 0) }
@@ -146,7 +150,7 @@ function* byPilotRuns(stated: Scenario, models: Models): Procedure<Scenario> {
     const warmUp = open.includes('warmUp') ? wholeSeconds(first / 3) : stated.warmUp;
     const middle = Math.round((warmUp + (changesOf(planned).at(-1) ?? dayOf(stated) ?? LENGTH_MIN)) / 2);
     const shift = open.includes('at') ? middle - stated.faults[0]!.at : 0;
-    return yield* untilRecovered(withTimes(stated, { warmUp, shift }), models);
+    return yield* untilRecovered(withTimes(stated, { warmUp, shift }), models, known);
   }
   if (planned === stated) return yield* untilSettled(stated, models, true);
   const { warmUp, duration } = yield* untilSettled({ ...planned, expect: [], observe: [] }, models, false);
@@ -156,7 +160,11 @@ function* byPilotRuns(stated: Scenario, models: Models): Procedure<Scenario> {
     ...cyclesOf(stated).map(({ period }) => Math.min(period, duration - warmUp)),
   );
   const at = roundUp(wholeSeconds(warmUp + before + SECOND - 1));
-  return yield* untilRecovered(withTimes(stated, { warmUp, shift: at - stated.faults[0]!.at }), models);
+  return yield* untilRecovered(
+    withTimes(stated, { warmUp, shift: at - stated.faults[0]!.at }),
+    models,
+    known,
+  );
 }
 
 /** The regular work that is rare enough for the end of a run to matter. */
@@ -291,7 +299,7 @@ function inWholeCycles(stated: Scenario, settledAt: Instant, length: Duration, f
   return fixed(stated, warmUp, warmUp + whole(length));
 }
 
-function* untilRecovered(stated: Scenario, models: Models): Procedure<Scenario> {
+function* untilRecovered(stated: Scenario, models: Models, known: Instant | undefined): Procedure<Scenario> {
   const { warmUp, faults } = stated;
   const cycles = (dayOf(stated) === undefined ? SEEDS.min : 1) * longestCycle(stated);
   const last = lastChangeOf(stated);
@@ -305,7 +313,7 @@ function* untilRecovered(stated: Scenario, models: Models): Procedure<Scenario> 
   const chosen = (trial: Trial, scenario = trial.scenario) =>
     continuing(trial, withOutage(scenario, trial, recoveryIn(trial)));
 
-  const early = earlyEnd(stated);
+  const early = known === endAfterChanges(stated) ? undefined : earlyEnd(stated);
   const brief = early === undefined ? undefined : yield* runTo(early, undefined);
   if (brief !== undefined) {
     if (!isComplete(brief)) return brief.scenario;
