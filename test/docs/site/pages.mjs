@@ -4,7 +4,8 @@
  */
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { basename, dirname, extname, join, relative } from 'node:path/posix';
+import { dirname, extname, join, relative } from 'node:path/posix';
+import { parse } from 'yaml';
 import { openScenario } from '../../../dist/src/host/files/scenario-file.js';
 import { fragmentOf } from '../../../dist/src/host/page/link.js';
 import { codeOf } from '../../../dist/src/scenario/source.js';
@@ -48,8 +49,8 @@ async function pageOf(path) {
   }
   const text = readFileSync(path, 'utf8');
   if (path.endsWith('.md')) return withSiteLinks(path, text);
-  const head = /^scenarios\/.*\.yaml$/.test(path) ? await scenarioHead(path, text) : [`# ${path}`];
-  return [...head, codeBlock(extname(path).slice(1), text)].join('\n\n');
+  if (/^scenarios\/.*\.yaml$/.test(path)) return scenarioPage(path, text);
+  return `# ${path}\n\n${codeBlock(extname(path).slice(1), text)}`;
 }
 
 function withSiteLinks(path, text) {
@@ -61,13 +62,31 @@ function withSiteLinks(path, text) {
   });
 }
 
-async function scenarioHead(path, text) {
-  const title = `# Scenario: ${basename(path, '.yaml')}`;
-  const command = codeBlock('sh', `npx foretell run ${path}`);
+/** The comment at the start of a scenario, after its line for the editor, becomes the text of its page. */
+async function scenarioPage(path, text) {
+  const [head, comment] = /^(?:# yaml-language-server.*\n)?((?:#.*\n)*)/.exec(text);
+  const { name, question } = parse(text);
   const source = openScenario(path);
   const loaded = codeOf(source.modelFiles([])).length === 0 && (await source.load([]));
-  if (!loaded || source.sources().length > 1)
-    return [title, 'This scenario needs other files, so run it in a clone of the repository:', command];
-  const link = relative(dirname(path), BROWSER_PAGE) + (await fragmentOf(text));
-  return [title, plain(loaded.scenario.question), `[Run it in the browser](${link})`, command];
+  const start =
+    loaded && source.sources().length === 1
+      ? `[Run it in the browser](${relative(dirname(path), BROWSER_PAGE)}${await fragmentOf(text)})`
+      : 'This scenario needs other files, so run it in a clone of the repository.';
+  return [
+    `# ${plain(name)}`,
+    plain(question),
+    markdownOf(comment),
+    comment.includes(path) ? '' : codeBlock('sh', `npx foretell run ${path}`),
+    start,
+    codeBlock('yaml', text.slice(head.length)),
+  ].join('\n\n');
+}
+
+/** In a comment, indented lines are commands or tables. */
+function markdownOf(comment) {
+  return comment
+    .replace(/^# ?/gm, '')
+    .split(/((?:^ {4}.*\n)+)/m)
+    .map((part, index) => (index % 2 === 0 ? plain(part) : codeBlock('text', part.replace(/^ {4}/gm, ''))))
+    .join('\n\n');
 }
