@@ -65,16 +65,15 @@ export function boundOn(
 export function withDecidingValue(row: Row, { expectations, followUp }: SweepPoint): Row {
   if (row.missing !== 'too short' && whenText(followUp) === undefined) return row;
   const { metric, verdict } = boundOn(row, expectations) ?? {};
-  // An error rate is not the availability that bounds it.
-  if (
-    metric?.value == null ||
-    verdict === 'inconclusive' ||
-    !(isRowOf(metric, row) || isMeasureOf(metric, row))
-  )
-    return row;
+  if (metric?.value == null || verdict === 'inconclusive') return row;
   const { missing: _, ...rest } = row;
-  return { ...rest, value: metric.value, ciLow: metric.ciLow, ciHigh: metric.ciHigh };
+  const { value, ciLow, ciHigh } = metric;
+  return isRowOf(metric, row) || isMeasureOf(metric, row)
+    ? { ...rest, value, ciLow, ciHigh }
+    : { ...rest, value: 1 - value, ciLow: complementOf(ciHigh), ciHigh: complementOf(ciLow) };
 }
+
+const complementOf = (share: number | null): number | null => (share === null ? null : 1 - share);
 
 /** A value with its unit. Shares below 90 % get three digits, because more would be noise. */
 export const measuredText = (value: number, unit: string): string =>

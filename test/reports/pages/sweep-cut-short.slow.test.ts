@@ -1,8 +1,10 @@
 /** A sweep presents a bound as met only where the runs have decided it. */
+import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
 import { designs } from '../../support/designs.js';
+import { foretellIn } from '../../support/foretell.js';
 
-const { runCommand } = designs();
+const { runCommand, write, saved } = designs();
 
 const TEXT = `
 duration: 20s
@@ -40,3 +42,19 @@ expect: [ ${statistic}(users) < 20s ]`;
     expect(output).not.toContain('Warning');
   },
 );
+
+test('the chart of a bound that fails only later draws the values of that time', () => {
+  const file = write(`
+duration: 20s
+nodes:
+  front: { model: traffic/gateway, params: { upstream: api, limit: 20, burst: 2000 } }
+  api: { model: service, params: { operations: [ wait 1ms ] } }
+clients: { users: { target: front, arrivals: poisson(40/s) } }
+expect: [ availability(users) > 95% ]`);
+  const limits = 'nodes.front.params.limit=20,30,50';
+  foretellIn(dirname(file))('sweep', file, '--vary', limits, '--runs', '3', '--jobs', '1');
+  const drawn = saved('charts/expectation.vl.json').matchAll(/"x": \d+,\s+"value": ([\d.]+)/g);
+  // Once the bucket is empty, the gateway rejects all but 20 or 30 of 40 requests per second.
+  const near = (percent: number) => expect.closeTo(percent, -1);
+  expect([...drawn].map((match) => Number(match[1]))).toEqual([near(50), near(25), 0]);
+});
