@@ -96,7 +96,7 @@ const bordersAfter = cached((scenario: Scenario, earlier: EarlierRun | undefined
 });
 
 /** Spans may leave out this share of the measured period. */
-const UNSAMPLED_MAX = 0.05;
+const UNSAMPLED_MAX = 0.01;
 
 /**
  * The periods in which a run is traced. A continued run adds to those of the earlier one, and leaves out the time in which

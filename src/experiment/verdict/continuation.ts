@@ -31,7 +31,6 @@ import { changesOf, endOf, hasLastingLoad, longestCycle } from '../run/course.js
 import { continuing } from '../run/earlier.js';
 import { unfinishedPlans } from '../run/plans.js';
 import { coverageOf, schedulesOf } from '../run/schedules.js';
-import { earlyEnd, endAfterChanges } from './lengths.js';
 import {
   driftsOf,
   dueAt,
@@ -101,7 +100,7 @@ export function* continueRun(measured: Trial, inquiry: Inquiry, isScouting = fal
     );
     const needs = needsAfter(measured, last, pending, reach, models);
     const reachable = needs.filter(
-      ({ end, isPrecaution }) => end <= (isPrecaution ? precautionReach(last, inquiry) : reach),
+      ({ end, isPrecaution }) => end <= (isPrecaution ? precautionReach(last) : reach),
     );
     if (reachable.length === 0 || isStopped) {
       const found = conclusionOf(measured, last, pending, needs);
@@ -121,7 +120,7 @@ export function* continueRun(measured: Trial, inquiry: Inquiry, isScouting = fal
     if (isStopped) continue;
     const missed = yield* confirmedMiss(suspect, inquiry);
     if (missed) {
-      const heldUntil_s = (yield* heldUntil(measured, last, suspect, inquiry)) / SECOND;
+      const heldUntil_s = (yield* heldUntil(measured, last, suspect, models)) / SECOND;
       return { missed, heldUntil_s, continuedTo_s: next.scenario.duration / SECOND, unsettled: [] };
     }
     followed.push(...pending.filter((each) => dueAt(each)! <= end).map(({ kind }) => kind));
@@ -129,8 +128,8 @@ export function* continueRun(measured: Trial, inquiry: Inquiry, isScouting = fal
   }
 }
 
-export const precautionReach = (trial: Trial, { budget }: Inquiry): Instant =>
-  durationFor(Math.min(ALLOWANCE.precaution * ceilingOf(trial.scenario), budget / SEEDS.min), trial);
+export const precautionReach = (trial: Trial): Instant =>
+  durationFor(ALLOWANCE.precaution * ceilingOf(trial.scenario), trial);
 
 export function* confirmedMiss(suspect: Trial, inquiry: Inquiry): Procedure<Trial | undefined> {
   const fresh = isSuspected(suspect) ? yield* confirm(suspect, inquiry) : undefined;
@@ -205,10 +204,8 @@ function needsAfter(
   // Rare slow work causes episodes, which runs that are short against it never see.
   const long = GROWTH * (workTimesOf(scenario).at(-1) ?? 0);
   const isShort = length < long && duration < FLOOR.seeds * long && scenario.expect.some(isStatistical);
-  const mayEndEarly = scenario.timing!.isChosen && earlyEnd(scenario) !== undefined;
   const precautions: Need[] = [
     ...(isShort ? [{ end: longer }] : []),
-    ...(mayEndEarly && duration < endAfterChanges(scenario) ? [{ end: endAfterChanges(scenario) }] : []),
     // Any stage of a plan may do harm, so no period is skipped.
     ...unfinishedPlans(scenario, last.evaluator.runs).map(
       ({ name, group }): Need => ({ end: next, subject: { kind: 'plan', name: `${name} of ${group}` } }),
@@ -388,21 +385,17 @@ const driftReason = (
  * The end of the latest period in which the continued seed meets its expectations, as far as a precaution's budget can tell, or 0 if
  * it misses one in the measured period. A growing backlog hides the values of bounds, so each period is evaluated without its future.
  */
-function* heldUntil(measured: Trial, last: Trial, failed: Trial, inquiry: Inquiry): Procedure<Instant> {
+function* heldUntil(measured: Trial, last: Trial, failed: Trial, models: Models): Procedure<Instant> {
   const scenario = notContinued(measured.scenario);
   function* holdsAt(end: Instant): Procedure<boolean> {
     const period = continuing(failed, laterPeriod(scenario, end));
-    const trial = yield* trialOf(period, inquiry.models, [failed.evaluator.runs[0]!.seed]);
+    const trial = yield* trialOf(period, models, [failed.evaluator.runs[0]!.seed]);
     return isComplete(trial) && !isSuspected(trial);
   }
   if ((hasBacklog(measured) || isSuspected(measured)) && !(yield* holdsAt(scenario.duration))) return 0;
   let low = (hasBacklog(last) ? measured : last).scenario.duration;
   let high = failed.scenario.duration;
-  for (
-    let left = precautionReach(failed, inquiry);
-    left >= high && high - low > (LEAD * high) / 2;
-    left -= high
-  ) {
+  for (let left = precautionReach(failed); left >= high && high - low > (LEAD * high) / 2; left -= high) {
     const middle = roundUp(Math.ceil((low + high) / 2));
     if (middle >= high) break;
     if (yield* holdsAt(middle)) low = middle;

@@ -84,9 +84,7 @@ export function* testDistantJobs(
   const { seed } = evaluator.runs[0]!;
   const lead = roundUp(Math.ceil(LEAD * (scenario.duration - scenario.warmUp)));
   const reach =
-    unchecked.length > 0
-      ? durationFor(inquiry.workLeft / SEEDS.min, measured)
-      : precautionReach(measured, inquiry);
+    unchecked.length > 0 ? durationFor(inquiry.workLeft / SEEDS.min, measured) : precautionReach(measured);
   const shortest = Math.min(...jobs.map(({ period }) => period));
   const first = Math.min(shortest, roundUp(scenario.duration));
   const most = Math.min(shortest, Math.max(reach / 2, meetsFault(first, scenario) ? GROWTH * first : 0));

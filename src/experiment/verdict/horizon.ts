@@ -14,6 +14,7 @@ import { roundUp } from '../../analysis/stats/round-up.js';
 import { sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { isStatistical } from '../../scenario/expectations/bounded.js';
+import { keywordAndDataOf } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import {
@@ -22,6 +23,7 @@ import {
   earlierRun,
   entriesOf,
   startsOf,
+  USUAL_DURATION,
   windowsOf,
   withTimes,
 } from '../../scenario/timing.js';
@@ -49,7 +51,6 @@ import { rateOf } from '../run/load.js';
 import { outageOf } from '../run/outage.js';
 import { unfinishedPlans } from '../run/plans.js';
 import { cycleOf } from '../run/schedules.js';
-import { earlyEnd, endAfterChanges, LENGTH_MIN, lastChangeOf, usualLength, wholeSeconds } from './lengths.js';
 import {
   driftsOf,
   dueAt,
@@ -63,6 +64,9 @@ import {
 } from './needs.js';
 import { costOf, durationFor, isComplete, missesOf, type Procedure, type Trial, trialOf } from './trials.js';
 
+export const LENGTH_MIN: Duration = 3 * SECOND;
+/** Closed-loop clients state no rate. */
+export const LENGTH_WITHOUT_RATE: Duration = 10 * SECOND;
 /** A system that has not recovered this long after the last fault is taken to stay as it is. */
 export const RECOVERY_MAX: Duration = 3600 * SECOND;
 
@@ -70,12 +74,8 @@ export const hasOpenTimes = ({ timing }: Scenario): boolean => timing?.open.incl
 
 export const hasOpenWarmUp = ({ timing }: Scenario): boolean => timing?.open.includes('warmUp') === true;
 
-/**
- * Returns the scenario with all its times fixed.
- *
- * @param known the duration of runs that exist already. An early end after a fault would only repeat them.
- */
-export function* chooseTimes(stated: Scenario, models: Models, known?: Instant): Procedure<Scenario> {
+/** Returns the scenario with all its times fixed. */
+export function* chooseTimes(stated: Scenario, models: Models): Procedure<Scenario> {
   if (stated.timing?.recurring && hasOpenTimes(stated)) {
     // Pilot runs need no episodes.
     const { recurring, ...timing } = stated.timing;
@@ -86,7 +86,7 @@ export function* chooseTimes(stated: Scenario, models: Models, known?: Instant):
     return hasOpenWarmUp(stated)
       ? withTimes(stated, { warmUp: yield* warmUpWithin(stated, models) })
       : stated;
-  const chosen = yield* byPilotRuns(stated, models, known);
+  const chosen = yield* byPilotRuns(stated, models);
   // Reading the pilot run costs nothing in its own thread, whereas another would have to replay it.
   if (chosen.duration <= (earlierRun(chosen, stated.seed)?.endedAt ?? 0))
     yield* trialOf(chosen, models, [stated.seed]);
@@ -136,7 +136,7 @@ function reactionTime(pilot: Trial, models: Models): Duration {
   return failedUntil >= patience ? 0 : hasEnded ? Math.ceil(failedUntil / BEGINNING) : patience;
 }
 
-function* byPilotRuns(stated: Scenario, models: Models, known: Instant | undefined): Procedure<Scenario> {
+function* byPilotRuns(stated: Scenario, models: Models): Procedure<Scenario> {
   const { open } = stated.timing!;
   const planned = open.includes('at')
     ? { ...stated, faults: stated.faults.filter(({ at }) => at === 0) }
@@ -150,7 +150,7 @@ function* byPilotRuns(stated: Scenario, models: Models, known: Instant | undefin
     const warmUp = open.includes('warmUp') ? wholeSeconds(first / 3) : stated.warmUp;
     const middle = Math.round((warmUp + (changesOf(planned).at(-1) ?? dayOf(stated) ?? LENGTH_MIN)) / 2);
     const shift = open.includes('at') ? middle - stated.faults[0]!.at : 0;
-    return yield* untilRecovered(withTimes(stated, { warmUp, shift }), models, known);
+    return yield* untilRecovered(withTimes(stated, { warmUp, shift }), models);
   }
   if (planned === stated) return yield* untilSettled(stated, models, true);
   const { warmUp, duration } = yield* untilSettled({ ...planned, expect: [], observe: [] }, models, false);
@@ -160,11 +160,7 @@ function* byPilotRuns(stated: Scenario, models: Models, known: Instant | undefin
     ...cyclesOf(stated).map(({ period }) => Math.min(period, duration - warmUp)),
   );
   const at = roundUp(wholeSeconds(warmUp + before + SECOND - 1));
-  return yield* untilRecovered(
-    withTimes(stated, { warmUp, shift: at - stated.faults[0]!.at }),
-    models,
-    known,
-  );
+  return yield* untilRecovered(withTimes(stated, { warmUp, shift: at - stated.faults[0]!.at }), models);
 }
 
 /** The regular work that is rare enough for the end of a run to matter. */
@@ -173,8 +169,25 @@ const cyclesOf = (scenario: Scenario) =>
     period >= SECOND && period < Infinity ? { period: Math.round(period / MILLISECOND) * MILLISECOND } : [],
   );
 
+const wholeSeconds = (time: number): Instant => Math.floor(time / SECOND) * SECOND;
+
 const fixed = (stated: Scenario, warmUp: Instant, duration: Instant): Scenario =>
   withTimes(stated, { warmUp, duration: Math.min(duration, DURATION_MAX) }, { open: [], isChosen: true });
+
+/** A minute, or the time for one seed's share of the floor if that is shorter. */
+function usualLength({ clients, nodes }: Scenario): Duration {
+  const rate = sumOf(
+    clients,
+    ({ arrivals }) => rateOf(arrivals, arrivals.kind === 'profile' ? Infinity : 0) ?? Number.NaN,
+  );
+  // An autoscaler decides only a few times a minute.
+  if (nodes.some(({ lifecycle }) => lifecycle !== undefined)) return USUAL_DURATION;
+  if (Number.isNaN(rate)) return LENGTH_WITHOUT_RATE;
+  return Math.min(
+    USUAL_DURATION,
+    Math.max(LENGTH_MIN, wholeSeconds((FLOOR.operations * SECOND) / FLOOR.seeds / rate)),
+  );
+}
 
 /** The longest run of which a sample can have this many. Even the largest system may grow once. */
 const reachOf = (first: Trial, seeds: number = SEEDS.min): Instant =>
@@ -299,43 +312,45 @@ function inWholeCycles(stated: Scenario, settledAt: Instant, length: Duration, f
   return fixed(stated, warmUp, warmUp + whole(length));
 }
 
-function* untilRecovered(stated: Scenario, models: Models, known: Instant | undefined): Procedure<Scenario> {
-  const { warmUp, faults } = stated;
+function* untilRecovered(stated: Scenario, models: Models): Procedure<Scenario> {
+  const { warmUp, faults, expect } = stated;
   const cycles = (dayOf(stated) === undefined ? SEEDS.min : 1) * longestCycle(stated);
-  const last = lastChangeOf(stated);
+  const last = Math.max(warmUp, ...changesOf(stated));
   const window = Math.max(0, ...windowsOf(stated));
-  const runTo = (end: Instant, earlier: Trial | undefined) => {
-    const starts = faults.filter(({ repeats }) => !repeats?.index).map(({ at }) => at + cycles);
-    const longer = fixed(stated, warmUp, Math.max(end, ...starts));
-    return trialOf(earlier ? continuing(earlier, longer) : longer, models, [stated.seed]);
-  };
-  const recoveryIn = ({ evaluator }: Trial) => evaluator.runs[0]!.recoveredAt ?? last;
-  const chosen = (trial: Trial, scenario = trial.scenario) =>
-    continuing(trial, withOutage(scenario, trial, recoveryIn(trial)));
-
-  const early = known === endAfterChanges(stated) ? undefined : earlyEnd(stated);
-  const brief = early === undefined ? undefined : yield* runTo(early, undefined);
-  if (brief !== undefined) {
-    if (!isComplete(brief)) return brief.scenario;
-    // Other seeds may take twice as long to recover.
-    const needed = recoveryIn(brief) + Math.max(window, recoveryIn(brief) - last);
-    if (needed <= brief.scenario.duration && !lacksTime(brief)) return chosen(brief);
-  }
-
-  let end = cycles > 0 ? last + cycles : endAfterChanges(stated);
+  const calm = expect
+    .map((each) => keywordAndDataOf(each))
+    .map((own) => own?.[0].calmAtEnd?.(own[1], USUAL_DURATION) ?? 0);
+  const waits = expect.map((each) => ('within' in each && Number.isFinite(each.within) ? each.within! : 0));
+  // The longer of the usual time and the window is too short: the web stack would not show its recovery from an outage of 30 s.
+  let end =
+    cycles > 0 ? last + cycles : roundUp(last + usualLength(stated) + Math.max(window, ...calm, ...waits));
+  let trial: Trial | undefined;
   let reach: Instant | undefined;
-  for (let earlier: Trial | undefined; ; ) {
-    const trial: Trial = yield* runTo(end, earlier ?? brief);
+  for (;;) {
+    const earlier: Trial | undefined = trial;
+    const longer = fixed(
+      stated,
+      warmUp,
+      Math.max(end, ...faults.filter(({ repeats }) => !repeats?.index).map(({ at }) => at + cycles)),
+    );
+    trial = yield* trialOf(earlier ? continuing(earlier, longer) : longer, models, [stated.seed]);
     if (!isComplete(trial) || cycles > 0) return (earlier ?? trial).scenario;
     reach ??= reachOf(trial);
-    const recoveredAt = recoveryIn(trial);
+    const { recoveredAt = last } = trial.evaluator.runs[0]!;
     const next = roundUp(Math.min(reach, last + GROWTH * (end - last)));
     const isHopeless = recoveredAt === Infinity && cannotRecover(earlier, trial, end - last, models);
     if (next <= end || isHopeless || (recoveredAt < Infinity && !lacksTime(trial)))
-      return recoveredAt + window > end && recoveredAt < end
-        ? chosen(trial, fixed(stated, warmUp, roundUp(recoveredAt + window)))
-        : chosen(trial);
-    [earlier, end] = [trial, next];
+      return continuing(
+        trial,
+        withOutage(
+          recoveredAt + window > end && recoveredAt < end
+            ? fixed(stated, warmUp, roundUp(recoveredAt + window))
+            : trial.scenario,
+          trial,
+          recoveredAt,
+        ),
+      );
+    end = next;
   }
 }
 

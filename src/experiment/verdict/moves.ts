@@ -11,7 +11,7 @@ import { isCorrectness } from '../../scenario/expectations/bounded.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { entriesOf, isMovable, withTimes } from '../../scenario/timing.js';
-import { FLOOR, SEEDS, seedsWithin } from '../evaluate/budget.js';
+import { ceilingOf, FLOOR, SEEDS, seedsWithin } from '../evaluate/budget.js';
 import { ARRIVAL, regularWork } from '../run/course.js';
 import { schedulesOf } from '../run/schedules.js';
 import { chooseTimes, hasOpenTimes } from './horizon.js';
@@ -48,10 +48,10 @@ export const canMove = (scenario: Scenario): boolean => shiftsOf(scenario, SEEDS
 /** @param stated the scenario of `measured` before its times were chosen */
 export function* moveFaults(stated: Scenario, measured: Trial, inquiry: Inquiry): Procedure<Moves> {
   const { scenario, evaluator } = measured;
-  const { models, workLeft } = inquiry;
+  const { models } = inquiry;
   // Large runs get fewer moves, because a busy system always has random work in progress.
   const work = inquiry.isScreening ? (FLOOR.work * SEEDS.min) / FLOOR.seeds : FLOOR.work;
-  const count = Math.min(MOVES_MAX, seedsWithin(Math.min(workLeft, work), costOf(measured)));
+  const count = Math.min(MOVES_MAX, seedsWithin(Math.min(ceilingOf(scenario), work), costOf(measured)));
   const suspects: { readonly trial: Trial; readonly size: number }[] = [];
   let tried = 0;
   for (const [i, shift] of shiftsOf(scenario, count).entries()) {

@@ -61,8 +61,7 @@ export interface Inquiry {
   readonly models: Models;
   /** See `EvaluatorOptions`. */
   readonly isScreening: boolean;
-  /** The work that the verdict may use, and what is left of it. That falls with each run. */
-  readonly budget: number;
+  /** The work that is left of the verdict's budget. It falls with each run. */
   readonly workLeft: number;
 }
 

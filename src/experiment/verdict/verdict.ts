@@ -42,7 +42,10 @@ export interface Question {
   readonly isReplay?: boolean | undefined;
   /** The stopping rule of a search, for runs that replace the measured ones. */
   readonly stopping?: Pick<EvaluatorOptions, 'confidence' | 'runsMax' | 'isScreening' | 'deciding'>;
-  /** What the command's budget leaves for this verdict and its first runs. It gets at most the ceiling. */
+  /**
+   * What the command's budget leaves for this verdict and its first runs. It gets at most the ceiling. Precautions and moved
+   * faults do not depend on it, so a small budget may leave a verdict open, but does not hide a failure from them.
+   */
   readonly budget?: number | undefined;
   /** The most work for longer runs, if a search would rather try another value. */
   readonly sampleWork?: number | undefined;
@@ -85,7 +88,7 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
     return decisionOf(question, ofPeriod(question, first, {}), 0);
   const budget = Math.min(ceilingOf(scenario), question.budget ?? Infinity);
   const workLeft = budget - evaluator.runs.length * costOf(first);
-  const inquiry = { models, isScreening: Boolean(hasFixedRuns || stopping?.isScreening), budget, workLeft };
+  const inquiry = { models, isScreening: Boolean(hasFixedRuns || stopping?.isScreening), workLeft };
   let guards: readonly Reason[] = [];
   const found = yield* watched(examine(question, first, inquiry), (run, own) => {
     const known = earlierRun(own, run.seed)?.duration ?? 0;

@@ -20,8 +20,7 @@ import { CHOICES_MAX, CLEAR_FACTOR, SEEDS_PER_CHOICE } from '../../../src/experi
 import { schedulesOf } from '../../../src/experiment/run/schedules.js';
 import type { RunSummary } from '../../../src/experiment/run/summary.js';
 import { FOLLOWED_MAX } from '../../../src/experiment/verdict/continuation.js';
-import { RECOVERY_MAX } from '../../../src/experiment/verdict/horizon.js';
-import { LENGTH_MIN, LENGTH_WITHOUT_RATE } from '../../../src/experiment/verdict/lengths.js';
+import { LENGTH_MIN, LENGTH_WITHOUT_RATE, RECOVERY_MAX } from '../../../src/experiment/verdict/horizon.js';
 import { MOVES_MAX, SUSPECTS_MAX } from '../../../src/experiment/verdict/moves.js';
 import { GROWTH, LEAD } from '../../../src/experiment/verdict/needs.js';
 import { LENGTHENINGS_MAX } from '../../../src/experiment/verdict/verdict.js';
@@ -50,12 +49,10 @@ interface System {
   /** The use of a resource whose limit is 1,000. */
   use?(second: number): number;
   readonly eventsPerSecond?: number;
-  /** The second at which a long enough run shows the recovery from its fault. */
-  readonly recoversAt?: number;
 }
 
 function recordOf(
-  { value = () => 50, use, eventsPerSecond = 5000, recoversAt }: System,
+  { value = () => 50, use, eventsPerSecond = 5000 }: System,
   scenario: Scenario,
   seed: string,
 ): RunSummary {
@@ -77,7 +74,6 @@ function recordOf(
     events: eventsPerSecond * run.to,
     endedAt: duration,
     stopped: undefined,
-    ...(recoversAt && { recoveredAt: recoversAt < run.to ? recoversAt * SECOND : Infinity }),
     metrics: { ...emptyMetrics(scenario), runs: 1 },
     stocks: levels ? [{ group: 'api', name: 'threads', kind: 'use', limit: 1000, grain: 1, levels }] : [],
     evaluations: scenario.expect.map((each) =>
@@ -230,6 +226,23 @@ describe('a stock', () => {
   });
 });
 
+test('a verdict without any budget left still waits for a timer, and moves its faults', () => {
+  const cache = {
+    'nodes.api': '{ model: cache, params: { ttl: 200s } }',
+    'clients.users.keys': 'uniform(10)',
+  };
+  expect(verdictOf({ value: ({ to }) => (to > 200 ? 900 : 50) }, cache, 1, 0).verdict).toBe('fail');
+  const fault = {
+    'nodes.api.params.schedule': '{ flush: 10s }',
+    faults: '[{ at: 30s, for: 1s, pause: api }]',
+  };
+  const [without, usual] = [0, undefined].map(
+    (work) => verdictOf({ eventsPerSecond: 1000 }, fault, undefined, work).followUp.faultTimes,
+  );
+  expect(usual).toBeGreaterThan(SEEDS.min);
+  expect(without).toBe(usual);
+});
+
 describe('a stated duration', () => {
   const election: System = {
     use: (second) => (second <= 2 ? 500 : 10),
@@ -287,32 +300,6 @@ describe('without a duration, a run', () => {
         ['reindex of api'],
         undefined,
       ]);
-    });
-  });
-
-  describe('with a fault from 30 to 32 s', () => {
-    const fault = { ...open, faults: '[{ at: 30s, for: 2s, pause: api, pinned: true }]' };
-    // The usual time is 20 s, and a window has 10 s.
-    const busy = { ...fault, 'clients.users.arrivals': 'poisson(1000/s)' };
-
-    test('ends early if the system recovers at once, and one seed covers the usual time', () => {
-      expect(verdictOf({ recoversAt: 33 }, busy)).toMatchObject({
-        verdict: 'pass',
-        to: 47,
-        followUp: { continuedTo_s: 62 },
-      });
-    });
-
-    test('still finds a harm that comes after the early end', () => {
-      expect(verdictOf({ value: ({ to }) => (to > 55 ? 900 : 50) }, busy).verdict).toBe('fail');
-    });
-
-    test.each([
-      ['recovers slowly', { recoversAt: 40 }, busy, 62],
-      ['is not continued', {}, { ...busy, continue: 'false' }, 62],
-      ['needs the time for the floor', {}, fault, 110],
-    ])('lasts the usual time if the system %s', (_, system, settings, to) => {
-      expect(verdictOf(system, settings)).toMatchObject({ to, followUp: {} });
     });
   });
 

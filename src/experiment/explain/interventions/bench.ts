@@ -13,7 +13,7 @@ import type { Point } from '../../run/job.js';
 import type { Progress, Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';
 import { needsPilots } from '../../run/warm-up.js';
-import { chooseTimes, hasOpenTimes, hasOpenWarmUp } from '../../verdict/horizon.js';
+import { hasOpenTimes, hasOpenWarmUp } from '../../verdict/horizon.js';
 import { checking, type Procedure, watched } from '../../verdict/trials.js';
 import { runProcedure, runVariant, runVariants, withChosenTimes } from '../../verdict/variants.js';
 import { type Decision, decide } from '../../verdict/verdict.js';
@@ -134,12 +134,7 @@ export function createBench(
       const collect = (point: Point) => collectorOf(point, seeds.length, wanted);
       const budget = budgetOf('remedies', stated.scenario) - observed - workOf(stated.scenario, followUps);
       const question = { ...stated, hasFixedRuns: !addsRuns(stated.scenario), budget };
-      return runProcedure(chooseTimes(stated.scenario, stated.models, shown?.duration), stated, runner)
-        .then(
-          (scenario) =>
-            scenario &&
-            runVariant({ ...stated, scenario }, { seeds, collect, isPart: true, progress }, runner),
-        )
+      return runVariant(stated, { seeds, collect, isPart: true, progress }, runner)
         .then(
           (measured) =>
             measured && runProcedure(counted(decide(question, measured), followUps), stated, runner),
