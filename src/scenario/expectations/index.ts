@@ -168,7 +168,11 @@ function endOf(rest: Cursor): Read<Token> {
   const token = rest.next();
   if (token.kind === 'end') return ok(token);
   const compared = isSign(token, '<') || isSign(token, '>');
-  const hint = compared ? 'this expectation takes no bound' : undefined;
+  const hint = compared
+    ? 'this expectation takes no bound'
+    : ['during', 'outside'].includes(token.text)
+      ? 'it covers the whole run; a bound on clients, or on calls such as rate(api -> db), can name a period'
+      : undefined;
   return fail(token, 'the end of the expectation', describe(token), hint);
 }
 

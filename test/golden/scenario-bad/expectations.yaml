@@ -19,3 +19,4 @@ expect:
   - invariant(app)
   - invariant(db) extra
   - 5
+  - invariant(db) during faults
