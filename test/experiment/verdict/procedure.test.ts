@@ -293,6 +293,11 @@ describe('without a duration, a run', () => {
       expect(settings).toContainEqual({ path: 'nodes.api.params.schedule.reindex', value: `${period_s}s` });
     });
 
+    test('is also a shorter period if the budget of the command is spent', () => {
+      const { verdict, followUp } = verdictOf(harmful, job, undefined, 0);
+      expect([verdict, followUp.shortened?.names]).toEqual(['fail', ['reindex of api']]);
+    });
+
     test('passes without a warning if the job does no harm', () => {
       const { verdict, followUp } = verdictOf({ eventsPerSecond: 25_000 }, distant);
       expect([verdict, followUp.shortened?.names, followUp.notReached]).toEqual([
