@@ -34,7 +34,7 @@ export const withPeriod = (scenario: Scenario, period: RunPeriod | undefined): S
  * Decides a variant. A varied duration is neither lengthened nor continued.
  * Returns `undefined` if the verdict of the measured period stands, or if the command is interrupted.
  *
- * @param share that of a point of a sweep. Without `sampleWork`, the number of runs is fixed.
+ * @param share the work that a point of a sweep may use. Without `sampleWork`, the number of runs is fixed.
  */
 export async function decideVariant(
   stated: Point,

@@ -154,7 +154,7 @@ async function lengthOf(
   );
 }
 
-/** @param share that of the budget of all modes */
+/** @param share the fraction of the budget of all modes that this one may use */
 async function runMode(
   mode: Mode,
   share: number,
