@@ -14,7 +14,7 @@ const COPY_MS_MAX = 600_000;
 const SLIPS = {
   'a message loses a tie with work': ['loop', 'seqOf(this.firstInOrder) < seqOf(wheel.first)', 'false'],
   'simultaneous work ends in reverse order': ['wheel', 'next.at <= at', 'next.at < at'],
-  'a queue admits one request too many': ['station', 'beyond < this.spec', 'beyond <= this.spec'],
+  'a queue admits one request too many': ['station', 'beyond < this.queue', 'beyond <= this.queue'],
   'waiting jobs are busy': ['level', 'cell.busy += present - waiting', 'cell.busy += present'],
   'a level that lasts for no time is a maximum': ['level', 'else if (time > 0)', 'else'],
   'a timeout is 1 ns late': ['direct', 'request.dueAt + timeout', 'request.dueAt + timeout + 1'],

@@ -66,19 +66,20 @@ function createHolders(group: Group): Holders {
     isJump ? 'jump' : partitioner,
     members.map((id) => member(group.address(id))),
   );
-  const placesOf = createReplicas(partitionerOf(layout), replicas);
+  const placer = partitionerOf(layout);
+  const placesOf = createReplicas(placer, replicas);
   const keys = new Array<Json | undefined>(RECENT).fill(undefined);
   const holders = new Array<readonly NodeId[]>(RECENT).fill(members);
   return (key) => {
     const slot = typeof key === 'number' ? key & (RECENT - 1) : 0;
     if (keys[slot] !== key) {
-      const places = placesOf(
+      const hashed =
         partitioner === 'rendezvous' && typeof key === 'number'
           ? numberAsKey(key, salt)
-          : keyOf(prefix + String(key), layout.settings.hash),
-      );
+          : keyOf(prefix + String(key), layout.settings.hash);
       keys[slot] = key;
-      holders[slot] = places.length === 1 ? singles[places[0]!]! : places.map((place) => members[place]!);
+      holders[slot] =
+        replicas === 1 ? singles[placer.owner(hashed)]! : placesOf(hashed).map((place) => members[place]!);
     }
     return holders[slot]!;
   };

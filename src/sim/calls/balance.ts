@@ -204,7 +204,7 @@ export function createBalancer(data: Exclude<Balance, PrimaryBalance>, port: Bal
     case 'peak-ewma':
       return byLoad(members, (all) => peakEwma(all, data.decay, port.now));
     case 'hash':
-      return { pick: ({ key }) => members[hashOfKey(key) % members.length]!, next };
+      return { pick: ({ key }) => members[placeOfKey(key, members.length)]!, next };
     case 'by-key': {
       let router = port.router();
       return {
@@ -319,8 +319,11 @@ function byLoad(
   };
 }
 
-export const hashOfKey = (key: Json | undefined): number =>
-  mix(typeof key === 'number' ? key : hashOf(JSON.stringify(key ?? null)), 0);
+/** The remainder of a key's hash. The quotient of a number below 2^52 is exact, and `%` on such a number is a slow library call. */
+export function placeOfKey(key: Json | undefined, places: number): number {
+  const hash = mix(typeof key === 'number' ? key : hashOf(JSON.stringify(key ?? null)), 0);
+  return (hash - Math.floor(hash / places) * places) | 0;
+}
 
 type Penalties = Extract<Balance, { readonly kind: 'penalties' }>;
 

@@ -11,8 +11,9 @@ import type { Instant } from '../../kernel/time.js';
 import type { StationPort } from '../world/resource/port.js';
 import type { Loop } from './loop.js';
 
-/** Stands for an unlimited number of servers, so that V8 keeps the counts as small integers. */
-const MANY = 2 ** 29;
+/** Replaces an unlimited count by one that no run reaches, so that V8 keeps it as a small integer. */
+export const smallCount = (count: number): number => Math.min(count, 2 ** 29) | 0;
+
 /** Areas below this are exact. */
 const AREA_MAX = 2 ** 52;
 
@@ -42,7 +43,7 @@ export class Level {
     private readonly hasMetrics: boolean,
   ) {
     this.loop = port.kernel as Loop;
-    this.servers = Math.min(servers, MANY) | 0;
+    this.servers = smallCount(servers);
     this.beyond = this.highest = 0 - this.servers;
   }
 

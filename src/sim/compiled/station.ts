@@ -21,13 +21,14 @@ import { lengthOfWork, noteSlowed, workTime } from '../world/slowness.js';
 import type { OpenStation } from '../world/stations.js';
 import { type ByIndex, byIndex, itemAt, putAt } from './by-index.js';
 import type { Chore, Job, Jobs } from './job.js';
-import { Level } from './level.js';
+import { Level, smallCount } from './level.js';
 import type { Loop } from './loop.js';
 import type { Op, Request } from './request.js';
 
 export class Station implements OpenStation {
   // Each visit reads the first fields.
   private readonly level: Level;
+  private readonly queueLimit: number;
   /** The last operation that has left, and the cell of its visits in that epoch of the loop. */
   private lastOp: Op | undefined = undefined;
   private epoch = -1;
@@ -55,6 +56,7 @@ export class Station implements OpenStation {
 
   constructor(port: StationPort, node: Node, name: string, _index: number, spec: Resource) {
     this.node = node;
+    this.queueLimit = smallCount(spec.queueLimit);
     this.loop = port.kernel as Loop;
     this.spans = spec.isInternal
       ? undefined
@@ -98,7 +100,7 @@ export class Station implements OpenStation {
 
   /** Records a rejection if the queue is full, and returns whether it is. */
   refuses(): boolean {
-    if (this.level.beyond < this.spec.queueLimit) return false;
+    if (this.level.beyond < this.queueLimit) return false;
     this.recordRejection('full');
     return true;
   }
@@ -281,16 +283,19 @@ export class Station implements OpenStation {
     this.level.record();
     if (this.series === undefined) return;
     const visits = this.visitsOf(undefined);
-    const present = this.present();
     if (visits.isWatched) {
-      const all = present.map((each) => this.visitOf(each));
+      const all = this.present().map((each) => this.visitOf(each));
       for (const visit of all.sort((a, b) => a.arrivedAt - b.arrivedAt)) visits.unfinished(visit);
       return;
     }
-    const arrivals = new Float64Array(present.length);
-    for (let i = 0; i < arrivals.length; i++) arrivals[i] = this.arrivalOf(present[i]!);
+    // The order decides how a large sum is rounded. The waiters are in order, and have arrived last.
+    const jobs = this.jobsInService();
+    const arrivals = new Float64Array(jobs.length);
+    for (let i = 0; i < arrivals.length; i++) arrivals[i] = this.arrivalOf(jobs[i]!);
     arrivals.sort();
     for (let i = 0; i < arrivals.length; i++) visits.unfinishedSince(arrivals[i]!);
+    for (let each = this.first; each !== undefined; each = each.next as typeof each)
+      visits.unfinishedSince(this.arrivalOf(each));
   }
 
   occupancy() {

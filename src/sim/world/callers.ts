@@ -217,7 +217,7 @@ export class Callers {
 
   countFailure({ caller: node, group: callee }: Edge, cause: FailedCalls['cause'], timeout: number): void {
     const caller = this.world.nodes[node]!.group.name;
-    this.failedCalls.add({ caller, callee, cause, timeout }, this.world.kernel.now);
+    this.failedCalls.add(caller, callee, cause, timeout);
   }
 
   /** Callers have learned that nodes of the group have come or gone. */

@@ -24,7 +24,7 @@ import type { Policy, Prefer } from '../../../model/policy.js';
 import type { Version } from '../../../scenario/node-group.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { sizesIn } from '../../../scenario/sizes.js';
-import { hashOfKey } from '../../../sim/calls/balance.js';
+import { placeOfKey } from '../../../sim/calls/balance.js';
 import { isPooled, withCostsAt } from '../../../sim/calls/connection.js';
 import { defaultsFor, POLICY_DEFAULTS } from '../../../sim/calls/defaults.js';
 import { OTHER } from '../../../sim/steps/compile.js';
@@ -111,7 +111,7 @@ const ROUNDING = 1e-9;
 export const RETRIES = 'retries';
 
 /** The mapping of keys to nodes under `balance: hash`. */
-const hashOver = (nodes: number) => ({ name: 'balance', partOf: (key: number) => hashOfKey(key) % nodes });
+const hashOver = (nodes: number) => ({ name: 'balance', partOf: (key: number) => placeOfKey(key, nodes) });
 
 const changesWork = ({ params, defects }: Version) =>
   Object.keys(params).length > 0 || defects.errors > 0 || defects.slowdown !== 1;
