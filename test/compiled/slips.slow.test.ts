@@ -18,6 +18,8 @@ const SLIPS = {
   'waiting jobs are busy': ['level', 'cell.busy += present - waiting', 'cell.busy += present'],
   'a level that lasts for no time is a maximum': ['level', 'else if (time > 0)', 'else'],
   'a timeout is 1 ns late': ['direct', 'request.dueAt + timeout', 'request.dueAt + timeout + 1'],
+  'a fallback of a direct call is not counted': ['route', "flow.count(dueAt, 'fallbacks');", ''],
+  'a refused request has not arrived': ['server', 'tier.world.work.arrived(', 'void ('],
   'a crash resets no direct call': ['route', 'request.outcome === null', 'false'],
   'a failure after a write has no effect': ['task', 'if (isRead === false) this.hasChanged = true;', ''],
   'a client keeps a session with an unknown outcome': ['clients', "outcome !== 'info' && ", ''],
@@ -48,7 +50,11 @@ const SLIPS = {
 const SLIPS_IN_SHORTCUTS = {
   'a timeout loses a tie with a later event': ['loop', 'this.wheel.hasEventAt(at) || ', ''],
   'a tally drops what it has held back': ['tally', 'this.record(this.count)', '{}'],
-  'the timeout of a client is not a failed attempt': ['route', 'flow.attemptFailed(dueAt, TIMEOUT);', ''],
+  'the timeout of a client is not a failed attempt': [
+    'route',
+    'flow.attemptFailed(dueAt, reasonOf(failure, cause));',
+    '',
+  ],
 } as const;
 
 const DIFFERENCE = /:\n {2}general: .*\n {2}compiled: /;

@@ -54,48 +54,30 @@ function read(call: Call): Read<Profile> {
  */
 function next({ points }: Profile, draw: Stream): NextArrival {
   invariant(points.length > 0, 'a profile has points');
+  const first = { at: 0, rate: points[0]!.rate };
   return (previous) => {
     let need = -log1p(-draw()); // the integral of the rate until the next arrival
     let at: number = previous;
-    for (const segment of segmentsFrom(points, at)) {
-      const seconds = (segment.end - at) / SECOND;
-      const area = ((segment.startRate + segment.endRate) / 2) * seconds;
-      if (need <= area) return at + Math.round(within(segment, seconds, need) * SECOND);
+    let from = first;
+    for (let i = 0; i < points.length; from = points[i++]!) {
+      const to = points[i]!;
+      // A segment of zero length is a step in the rate.
+      if (to.at <= at || to.at <= from.at) continue;
+      const share = (Math.max(at, from.at) - from.at) / (to.at - from.at);
+      const startRate = from.rate + share * (to.rate - from.rate);
+      const seconds = (to.at - at) / SECOND;
+      const area = ((startRate + to.rate) / 2) * seconds;
+      if (need <= area) return at + Math.round(within(startRate, to.rate, seconds, need) * SECOND);
       need -= area;
-      at = segment.end;
+      at = to.at;
     }
     const { rate } = points.at(-1)!;
     return rate > 0 ? at + Math.round((need / rate) * SECOND) : undefined;
   };
 }
 
-interface Segment {
-  readonly end: number;
-  readonly startRate: number;
-  readonly endRate: number;
-}
-
-/** The segments of the profile after `at`. The first segment is trimmed to begin at `at`. */
-function segmentsFrom(
-  points: readonly { readonly at: number; readonly rate: number }[],
-  at: number,
-): Segment[] {
-  const segments: Segment[] = [];
-  let from = { at: 0, rate: points[0]!.rate };
-  for (const to of points) {
-    // A segment of zero length is a step in the rate.
-    if (to.at > at && to.at > from.at) {
-      const begin = Math.max(at, from.at);
-      const share = (begin - from.at) / (to.at - from.at);
-      segments.push({ end: to.at, startRate: from.rate + share * (to.rate - from.rate), endRate: to.rate });
-    }
-    from = to;
-  }
-  return segments;
-}
-
 /** The time in seconds into a segment at which the expected number of arrivals reaches `need`. Solves a quadratic. */
-function within({ startRate, endRate }: Segment, seconds: number, need: number): number {
+function within(startRate: number, endRate: number, seconds: number, need: number): number {
   if (need <= 0) return 0;
   const slope = (endRate - startRate) / seconds;
   return (2 * need) / (startRate + Math.sqrt(Math.max(0, startRate * startRate + 2 * slope * need)));

@@ -173,6 +173,13 @@ export class Calls implements Engine {
     return attempt === undefined || attempt.operation.edge.caller !== caller ? undefined : attempt;
   }
 
+  /** Remembers that a call on behalf of a request has failed. */
+  noteFailure(parent: number | undefined, flow: Operation['flow'], f: string): void {
+    if (parent === undefined || flow === undefined) return;
+    this.repeated ??= new RepeatedCalls();
+    this.repeated.failed(parent, flow, f);
+  }
+
   /** Whether a call on behalf of this request may repeat one that has failed. */
   mayRepeat(parent: number): boolean {
     return this.repeated?.hasFailed(parent) === true;
@@ -449,8 +456,7 @@ export class Calls implements Engine {
       operation.flow?.end(operation, response.degraded === true);
     else {
       operation.flow?.failed(operation.dueAt);
-      this.repeated ??= new RepeatedCalls();
-      this.repeated.failed(operation);
+      this.noteFailure(operation.outgoing.parent, operation.flow, operation.outgoing.request.f);
     }
     this.port.spans?.callEnded(operation, response);
     operation.over = true;

@@ -27,10 +27,9 @@ export class RepeatedCalls {
   /** Ids ascend, so a later request needs no look-up. */
   private parentMax = Number.NEGATIVE_INFINITY;
 
-  failed({ flow, outgoing: { parent, request } }: Operation): void {
-    if (parent === undefined || flow === undefined) return;
+  failed(parent: number, flow: FlowRecorder, f: string): void {
     if (this.failedFor.size >= FAILED_MAX) this.failedFor.clear();
-    this.failedFor.set(parent, { flow, f: request.f });
+    this.failedFor.set(parent, { flow, f });
     this.parentMax = Math.max(this.parentMax, parent);
   }
 

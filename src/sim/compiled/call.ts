@@ -50,7 +50,7 @@ export class Call implements OutgoingRequest, RequestSpec {
     return undefined;
   }
   get parent(): number | undefined {
-    return this.source.depth < 0 ? undefined : this.source.id;
+    return parentOf(this.source);
   }
   get depth(): number {
     return this.source.depth + 1;
@@ -69,8 +69,15 @@ export class Call implements OutgoingRequest, RequestSpec {
   }
 }
 
+/** The id of the request for which a call is made. That of a client has none. */
+export const parentOf = ({ depth, id }: Request): number | undefined => (depth < 0 ? undefined : id);
+
 export function ended(response: Response, { outgoing }: Operation): void {
-  const { caller, source, op } = outgoing as Call;
+  passResponse((outgoing as Call).caller, (outgoing as Call).op, response);
+}
+
+export function passResponse(caller: Caller, op: Op, response: Response): void {
+  const { source } = caller;
   if (response.tokens !== undefined) source.seen = joinTokens(source.seen, response.tokens);
   // Its next call may repeat a failed one, which only the call engine counts.
   if (source.depth >= 0 && (response.status !== 'ok' || response.degraded === true)) source.withExtras();

@@ -2,8 +2,8 @@
  * The calls of one operation from one node along one edge.
  *
  * A first attempt that no policy can delay or refuse is *direct*: it consists of nothing but its request. Nearly all of them
- * succeed. For any other outcome, a call is first *promoted*: it gets the operation and the attempt that the call engine would
- * have by then. Retries, timeouts, resets and fallbacks therefore exist only in `sim/calls/`.
+ * succeed. If one fails and its policy may do more than give up, the call is *promoted*: it gets the operation and the attempt
+ * that the call engine would have by then. Retries, breakers and resets therefore exist only in `sim/calls/`.
  */
 
 import { makeRoom } from '../../analysis/record/durations.js';
@@ -12,17 +12,20 @@ import type { FlowCell } from '../../analysis/record/time-series.js';
 import type { Json } from '../../kernel/json.js';
 import type { Duration } from '../../kernel/time.js';
 import type { NodeId, Policy } from '../../model/index.js';
+import type { Cause } from '../../model/policy.js';
 import { DEPTH_MAX } from '../calls/calls.js';
 import { type ConnectionPool, FREE } from '../calls/connection/pool.js';
 import { Attempt, type Edge, Operation } from '../calls/edge.js';
-import { noReply, TIMEOUT } from '../calls/engine.js';
+import { noReply, reasonOf, TIMEOUT } from '../calls/engine.js';
+import { substituted } from '../calls/fallback.js';
 import { type Identity, joinTokens } from '../calls/identity.js';
 import { FixedPool } from '../calls/limit.js';
+import type { Response } from '../calls/outgoing.js';
 import { requestOf } from '../calls/request.js';
 import { leavePool } from '../calls/slots.js';
 import { BACKLOG_MAX } from '../world/guards.js';
 import type { Node } from '../world/node.js';
-import { Call, ended } from './call.js';
+import { Call, ended, parentOf, passResponse } from './call.js';
 import type { DirectSender, Line } from './direct.js';
 import { type Caller, DEGRADED, KNOWN_NULL, OK, type Op, type Request, UNLISTED } from './request.js';
 import type { Endpoint, Tier } from './tier.js';
@@ -52,8 +55,8 @@ export class Route implements DirectSender {
   private readonly isDirectWithoutGates: boolean;
   /** Set if the policy is just a pool whose connections cost nothing. A call that finds a free slot is direct. */
   private readonly pool: FixedPool<unknown> | undefined;
-  /** Whether it is the route of a client whose policy does nothing after a timeout. */
-  private readonly endsAtTimeout: boolean;
+  /** Whether the first failure ends a call, at most with the value of a fallback. */
+  private readonly givesUpAtOnce: boolean;
   private readonly policy: Policy;
   readonly mayCallItself: boolean;
   /** Whether its requests need `Tier.transmit`, whatever the state of the network. */
@@ -97,12 +100,11 @@ export class Route implements DirectSender {
       !isFixed ||
       (!this.only && (balancer.sent ?? balancer.prefer ?? balancer.ended) !== undefined);
     this.pool = isOpen && isFree && !hasOthers && pool instanceof FixedPool ? pool : undefined;
-    this.endsAtTimeout =
-      node.group.model === undefined &&
+    this.givesUpAtOnce =
       this.isAlwaysDirect &&
       (balancer.failed ?? balancer.ended) === undefined &&
       policy.attempts === 1 &&
-      policy.fallback.kind === 'none';
+      policy.fallback.kind !== 'call';
     this.policy = policy;
     this.mayCallItself = group === node.group;
     this.isChecked = this.mayCallItself || !tier.adopts(members[0]!);
@@ -160,8 +162,7 @@ export class Route implements DirectSender {
     const { loop } = tier;
     const { outcome, seen, caller } = request;
     if (this.node.plain === false || (outcome !== OK && outcome !== KNOWN_NULL && outcome !== DEGRADED)) {
-      this.promote(request);
-      tier.returned(request);
+      this.returnedOtherwise(request);
       return;
     }
 
@@ -240,22 +241,51 @@ export class Route implements DirectSender {
     if (this.pool !== undefined) leavePool(tier.calls, this.edge);
   }
 
-  /** For a client that gives up, it does what `Calls.timedOut` does. An overloaded run consists of little else. */
-  expire(request: Request): void {
-    const { tier, edge, flow } = this;
-    const { caller, dueAt } = request;
-    if (this.endsAtTimeout === false || this.node.plain === false) {
-      tier.calls.timeouts.expire(this.promote(request));
-      return;
+  /** The reply is no success, or a fault affects the caller. */
+  private returnedOtherwise(request: Request): void {
+    const { tier } = this;
+    const outcome = request.outcome!;
+    const isFailure = !outcome.ok && (outcome.status === 'failed' || outcome.status === 'unknown');
+    if (isFailure && this.givesUpAtOnce && this.node.plain) {
+      tier.network.delivered++;
+      if (request.timeoutSeq >= 0) request.timeoutSeq = UNLISTED;
+      this.giveUp(request, request.reply() as Response, outcome.failure?.kind ?? 'error');
+      tier.release(request);
+    } else {
+      this.promote(request);
+      tier.returned(request);
     }
-    request.sender = tier.engineAt(this.from);
+  }
+
+  /** The timeout of a direct call. */
+  expire(request: Request): void {
+    if (this.givesUpAtOnce && this.node.plain) {
+      request.sender = this.tier.engineAt(this.from);
+      this.giveUp(request, TIMED_OUT, 'timeout');
+    } else this.tier.calls.timeouts.expire(this.promote(request));
+  }
+
+  /** Does what `Calls.failed` does with such a policy. An overloaded run consists of little else. */
+  private giveUp(request: Request, failure: Response, cause: Cause): void {
+    const { edge, flow, op } = this;
+    const { calls } = this.tier;
+    const { fallback } = this.policy;
+    const { dueAt } = request;
+    const caller = request.caller!;
     request.caller = undefined;
-    tier.calls.port.countFailure?.(edge, 'timeout', this.timeout);
+    if (cause === 'refused' || cause === 'timeout') calls.port.countFailure?.(edge, cause, this.timeout);
     edge.balancer.avoid?.(request.server.id);
-    flow.attemptFailed(dueAt, TIMEOUT);
-    flow.failed(dueAt);
-    tier.calls.ledger.completed++;
-    caller!.ended(TIMED_OUT, this.op);
+    flow.attemptFailed(dueAt, reasonOf(failure, cause));
+    calls.ledger.completed++;
+    if (fallback.kind === 'value') {
+      flow.count(dueAt, 'fallbacks');
+      flow.end(request, true);
+      passResponse(caller, op, substituted(failure, fallback.value));
+    } else {
+      flow.failed(dueAt);
+      calls.noteFailure(parentOf(caller.source), flow, op.name);
+      passResponse(caller, op, failure);
+    }
   }
 
   promote(request: Request): Attempt {

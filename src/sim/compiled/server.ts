@@ -6,6 +6,7 @@ import type { Json } from '../../kernel/json.js';
 import type { Duration } from '../../kernel/time.js';
 import type { NodeId } from '../../model/index.js';
 import type { Callee, Policy } from '../../model/policy.js';
+import { REFUSED } from '../calls/engine.js';
 import { BACKLOG_MAX } from '../world/guards.js';
 import type { Reporter } from '../world/measures.js';
 import type { Node } from '../world/node.js';
@@ -30,6 +31,14 @@ export interface Behaviour extends Owner {
    */
   departs?(request: Request): boolean;
 }
+
+const REFUSAL: Outcome = {
+  ok: false,
+  status: 'failed',
+  error: REFUSED,
+  code: 'refused',
+  failure: { kind: 'refused' },
+};
 
 const firstOf = (callee: Callee): NodeId => (typeof callee === 'number' ? callee : callee[0]!);
 
@@ -74,7 +83,7 @@ export class Server implements Endpoint {
     const { from } = request;
     tier.network.delivered++;
     if (node.plain === false) {
-      tier.deliverAsMessage(request, from, node);
+      if (!this.refuses(request)) tier.deliverAsMessage(request, from, node);
       return;
     }
 
@@ -94,6 +103,21 @@ export class Server implements Endpoint {
     else if (this.accepts(request) === false) return;
     request.outcome = null;
     this.behaviour.receive(request);
+  }
+
+  /** Does what `World.deliver` does if the node is down, unless anything watches that. Returns whether it has. */
+  private refuses(request: Request): boolean {
+    const { node, tier } = this;
+    const isWatched = node.listener !== undefined || this.needsResponses || tier.isTracing;
+    if (node.mode !== 'down' || isWatched || request.extras !== undefined || request.caller === undefined)
+      return false;
+    tier.world.work.arrived(
+      node,
+      request.shared,
+      Number(tier.world.nodes[request.from]!.group !== node.group),
+    );
+    this.respond(request, REFUSAL, null);
+    return true;
   }
 
   private get needsResponses(): boolean {

@@ -2,7 +2,7 @@
  * Joins the compiled nodes to the world, and carries their requests and replies.
  *
  * A packet goes directly from event to event. Where a fault or a trace needs to see it, it becomes a message of the
- * general engine for that hop, so refusals, pauses, partitions and retransmissions exist only there.
+ * general engine for that hop, so pauses, partitions and retransmissions exist only there.
  */
 
 import { objectList, put } from '../../kernel/collect.js';
@@ -233,6 +233,11 @@ export class Tier implements Carrier {
       this.world.send(from, to, request.message());
       this.release(request);
     } else this.loop.afterLatency(this.latencyOf(from, to, request), request);
+  }
+
+  /** Whether messages may still enter the trace. */
+  get isTracing(): boolean {
+    return this.trace !== undefined && !this.isSimple;
   }
 
   mayDisturb(from: NodeId, to: NodeId): boolean {
