@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import type { ExpectationResult } from '../../src/analysis/results/result.js';
 import { blocksOf, mismatches, runAll } from '../support/documents.js';
 import { effort } from '../support/effort.js';
 import { parsed } from '../support/evaluated.js';
@@ -17,11 +18,23 @@ const out = mkdtempSync(join(tmpdir(), 'foretell-corpus-'));
 const foretell = foretellIn(CORPUS);
 afterAll(() => rmSync(out, { recursive: true }));
 
+/** The bounds anywhere in a result that have a verdict, although their interval reaches both sides of the bound. */
+function undecidedIn(value: unknown): string[] {
+  if (typeof value !== 'object' || value === null) return [];
+  const { verdict, text, metric } = value as Partial<ExpectationResult>;
+  const { ciLow, ciHigh, bound = Number.NaN } = metric ?? {};
+  const isOpen = (verdict === 'pass' || verdict === 'fail') && (ciLow ?? bound) < bound && bound < ciHigh!;
+  return isOpen
+    ? [`${verdict} of ${text} with ${ciLow} to ${ciHigh}`]
+    : Object.values(value).flatMap(undecidedIn);
+}
+
 /** Returns what the command printed, unless that agrees with `answer`. */
 function disagreement(path: string, answer: string): string | undefined {
   const [command, ...options] = headerOf(path, 'Command')!.split(/ +/);
   const { stdout, stderr } = foretell(command!, path, ...options, '--out', out, '--no-report', '--json');
   const result = stdout === '' ? {} : JSON.parse(stdout);
+  if (undecidedIn(result).length > 0) return undecidedIn(result).join('; ');
   const printed = result.verdict?.toUpperCase() ?? result.answer?.number;
   const asked = /^asks for (\S+)$/.exec(answer)?.[1];
   if (printed === undefined)
@@ -50,6 +63,15 @@ test.each([
   ['hunts/shard-handoff.yaml', 'finds invariant(cluster)'],
 ])('control: the answer to %s is not %s', (path, answer) => {
   expect(disagreement(path, answer)).toBeDefined();
+});
+
+test('control: a verdict beside an interval that contains the bound is found', () => {
+  const step = (ciLow: number) => ({
+    verdict: 'fail',
+    text: 'p99',
+    metric: { bound: 160, ciLow, ciHigh: 429 },
+  });
+  expect(undecidedIn({ variants: [step(80), step(160)] })).toEqual(['fail of p99 with 80 to 429']);
 });
 
 test('the cheat sheet is a complete, valid file in current spellings', () => {

@@ -173,6 +173,14 @@ function isBelow(values: readonly number[]): boolean {
   return average + t * Math.sqrt(variance / n) < 10;
 }
 
+test('the interval of a bound that two very different runs refute does not reach beyond the bound', () => {
+  const p99 = bound('p99(app) < 10ms', { kind: 'quantile', quantile: 0.99 }, '<', 10 * MS);
+  const { verdict, runs, bounds } = evaluate([p99], 2, (run) =>
+    many(4000, (i) => ({ took: i < 1600 ? (run === 0 ? 11 : 40) + i / 1000 : 5 })),
+  );
+  expect([verdict, runs, bounds[0]!.metric.ciLow]).toEqual(['fail', 2, 10]);
+});
+
 test('a bound that is violated by a wide margin fails after two runs, but one bad run among good ones does not', () => {
   const p99 = bound('p99(app) < 10ms', { kind: 'quantile', quantile: 0.99 }, '<', 10 * MS);
   const slow = (count: (run: number) => number) => (run: number) =>

@@ -88,7 +88,7 @@ type Limit = Pick<BoundedMetric, 'comparison' | 'bound' | 'unit'>;
 export const scaleOf = ({ unit, bound }: { readonly unit: string; readonly bound: number }): number =>
   unit === 'ratio' && bound <= 1 ? Math.min(bound, 1 - bound) : Math.abs(bound);
 
-type IntervalAt = (confidence: number) => Interval | undefined;
+export type IntervalAt = (confidence: number) => Interval | undefined;
 
 /** The interval that must decide a bound by this standard. */
 function intervalBy(

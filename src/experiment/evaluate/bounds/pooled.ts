@@ -48,6 +48,7 @@ import {
   type Finding,
   findingOf,
   finiteValuesOf,
+  type IntervalAt,
   intervalTest,
   isUniform,
   reportedInterval,
@@ -91,14 +92,23 @@ export function findPooled(
   const measured = measure(all.merged, bound);
   const perRun = { runs: bySeed.length, values: finiteValuesOf(bySeed) };
   const sample = all.shares.sample(bound, isSteady(all.steadiness));
-  const intervalAt = (confidence: number) =>
-    measured.kind === 'measured' ? intervalOf(bound, measured.value, perRun, all, confidence) : undefined;
+  const excesses = exceedances.map(({ excess }) => excess);
+  const narrowed = withoutRefuted(bound, excesses);
+  const intervalAt = narrowed((confidence) =>
+    measured.kind === 'measured' ? intervalOf(bound, measured.value, perRun, all, confidence) : undefined,
+  );
   const reported =
     measured.kind === 'measured'
-      ? reportedInterval(boundedBy(bound)!, measured.value, intervalAt, all.early, (confidence) =>
-          bound.metric.kind === 'quantile' && perRun.values.length === perRun.runs
-            ? intervalAround(measured.value, perRun.values, confidence)
-            : undefined,
+      ? reportedInterval(
+          boundedBy(bound)!,
+          measured.value,
+          intervalAt,
+          all.early,
+          narrowed((confidence) =>
+            bound.metric.kind === 'quantile' && perRun.values.length === perRun.runs
+              ? intervalAround(measured.value, perRun.values, confidence)
+              : undefined,
+          ),
         )
       : undefined;
   const isShown = whyUnreliable(bound, all.steadiness) === undefined && !(sample && isUniform(sample));
@@ -116,10 +126,9 @@ export function findPooled(
   if (measured.kind === 'nothing' || measured.kind === 'no mean') return found;
 
   const own = { ...found, test: testOf(bound, found, perRun, intervalAt, exceedances) };
-  const steady = inSteadyState(bound, own, intervalAt, all);
+  const steady = inSteadyState(bound, own, intervalAt, all, narrowed);
   const { test } = steady;
   if (test === undefined) return steady;
-  const excesses = exceedances.map(({ excess }) => excess);
   const failures = exceedances.map(({ failed, count }) => ({ part: failed, count }));
   // Failures alone can violate a percentile, however much the share of slow operations varies between the runs.
   const { metric, comparison } = bound;
@@ -202,6 +211,10 @@ export function findMeasured(
   const perRun = { runs: bySeed.length, values: finiteValuesOf(bySeed) };
   const shares = bound.unit === 'ratio' && !bound.isAmount ? sharesByRun(bound, measures) : [];
   const sample = sampleOfMeasure(shares, isSteady(steadiness));
+  const samples = bound.metric.kind === 'quantile' ? measures.map((run) => metricsIn(bound, run)) : [];
+  const counts = samples.map((each) => countsAbove(bound, each));
+  const excesses = isOpenLoop ? counts.map((each) => tailExcess(bound, each)) : [];
+  const narrowed = withoutRefuted(bound, excesses);
   const around = (value: number, confidence: number) => {
     if (sample !== undefined)
       return isSteady(steadiness) || perRun.runs > 1 ? shareInterval(sample, confidence) : undefined;
@@ -210,18 +223,19 @@ export function findMeasured(
       : sectionedInterval(value, perRun.values, confidence);
   };
   const reportedAt = (value: number) =>
-    reportedInterval(boundedBy(bound)!, value, (confidence) => around(value, confidence), all.early);
+    reportedInterval(
+      boundedBy(bound)!,
+      value,
+      narrowed((confidence) => around(value, confidence)),
+      all.early,
+    );
   const evaluation = evaluateMeasured(bound, metricsIn(bound, measures.flat()), (value) =>
     sample && isUniform(sample) ? undefined : reportedAt(value).interval,
   );
   const { value, verdict, idle } = evaluation;
   if (value === undefined)
     return verdict === 'inconclusive' && !idle
-      ? withTooFew(
-          bound,
-          findingOf(evaluation),
-          measures.map((run) => countsAbove(bound, metricsIn(bound, run))),
-        )
+      ? withTooFew(bound, findingOf(evaluation), counts)
       : findingOf(evaluation);
   // Only longer runs show what becomes of overdue work.
   if (verdict === 'inconclusive') return findingOf(evaluation);
@@ -238,13 +252,10 @@ export function findMeasured(
           all,
         );
   // The runs' own percentiles understate the error if large values come in bursts, so the counts must agree.
-  const samples = measures.map((run) => metricsIn(bound, run));
-  const counts = samples.map((each) => countsAbove(bound, each));
   const counted = testOf(bound, found, perRun, () => undefined, counts);
   const { quantile } = bound.metric;
   const own = { ...found, test: unanimous(counted, intervalTest(bound, value, intervalAt)) };
-  const steady = inSteadyState(bound, own, tailIntervals(samples, quantile, value), all);
-  const excesses = isOpenLoop ? counts.map((each) => tailExcess(bound, quantile, each)) : [];
+  const steady = inSteadyState(bound, own, tailIntervals(samples, quantile, value), all, narrowed);
   return {
     ...steady,
     test: (standard) => (isRefuted(excesses, standard.confidence) ? 'fail' : steady.test!(standard)),
@@ -304,7 +315,7 @@ function testOf(
   bound: Bound | Measured,
   { value = Infinity, verdict, sample, interval }: Finding,
   { runs, values }: PerRun,
-  intervalAt: (confidence: number) => Interval | undefined,
+  intervalAt: IntervalAt,
   counts: readonly Counts[],
 ): Test | undefined {
   const limit = boundedBy(bound)!;
@@ -383,7 +394,7 @@ function excessOf(bound: Bound, run: Metrics, { clients }: Pick<Scenario, 'clien
   const isUpper = comparison.startsWith('<');
   if (metric.kind === 'quantile') {
     const times = timesOf(run, bound);
-    return tailExcess(bound, metric.quantile, {
+    return tailExcess(bound, {
       part: countAbove(times, bound.bound),
       count: countOf(times),
     });
@@ -395,12 +406,25 @@ function excessOf(bound: Bound, run: Metrics, { clients }: Pick<Scenario, 'clien
 }
 
 /** Like {@link excessOf}, for a run in which `part` of `count` values exceed the bound of a percentile. */
-const tailExcess = ({ comparison }: Compared, quantile: number, { part, count }: Counts): number =>
-  comparison.startsWith('<') && quantile < 1 && count >= OPERATIONS_MIN ? part / count / (1 - quantile) : 0;
+const tailExcess = ({ comparison, metric }: Bound | Measured, { part, count }: Counts): number =>
+  comparison.startsWith('<') && metric.kind === 'quantile' && metric.quantile < 1 && count >= OPERATIONS_MIN
+    ? part / count / (1 - metric.quantile)
+    : 0;
 
 /** Whether the excesses of the runs show a violation with this two-sided confidence. */
 const isRefuted = (excesses: readonly number[], confidence: number): boolean =>
   excesses.reduce((product, each) => Math.min(Number.MAX_VALUE, product * each), 1) >= 2 / (1 - confidence);
+
+/** Removes from intervals the values that meet a bound which the excesses refute, so that an interval agrees with the verdict. */
+const withoutRefuted =
+  ({ comparison, bound }: Compared, excesses: readonly number[]) =>
+  (intervalAt: IntervalAt): IntervalAt =>
+  (confidence) => {
+    const interval = intervalAt(confidence);
+    if (interval === undefined || !isRefuted(excesses, confidence)) return interval;
+    const beyond = (end: number) => (comparison.startsWith('<') ? Math.max : Math.min)(end, bound);
+    return { low: beyond(interval.low), high: beyond(interval.high) };
+  };
 
 /** From this many runs on, the differences between the runs replace the rough range. */
 const RUNS_MIN = 5;
@@ -418,8 +442,9 @@ const BIAS_MAX = 0.01;
 function inSteadyState(
   bound: Bound | Measured,
   found: Finding,
-  intervalAt: (confidence: number) => Interval | undefined,
+  intervalAt: IntervalAt,
   all: Runs,
+  narrowed = (own: IntervalAt) => own,
 ): Finding {
   // The measures of a client group, such as the errors of one region, have no correlation time of their own.
   if (bound.kind === 'measured' && all.merged.clients.has(bound.group)) return found;
@@ -432,12 +457,12 @@ function inSteadyState(
   const hasVariance = all.merged.runs >= RUNS_MIN && isOfQueues(what);
   if (hasVariance && missing < BIAS_MAX) return found;
 
-  const rangeAt = (confidence: number): Interval => {
+  const rangeAt = narrowed((confidence) => {
     const measured = all.merged.runs > 1 ? intervalAt(confidence) : undefined;
     if (hasVariance && measured) return { low: measured.low, high: measured.high / (1 - missing) };
     const { low, high } = roughRangeOf(bound, value, confidence, all);
     return { low: Math.max(low, measured?.low ?? 0), high };
-  };
+  });
   const byRange = intervalTest(boundedBy(bound)!, value, rangeAt);
   // The bias cannot explain a value that is too high.
   const isTooHigh = all.merged.runs > 1 && value > bound.bound;

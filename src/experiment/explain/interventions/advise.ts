@@ -336,7 +336,10 @@ async function testFresh(
   if (after === undefined) return undefined;
   // The new seeds may be easier or harder, so they are also run without the change. Only a harm needs all of them.
   const mayHarm = losesTooMany(screen.base.observation, after, clues.isOfSafety);
-  const [before] = await bench.observe([[]], after.seeds, mayHarm ? undefined : untilFailed);
+  const known = mayHarm ? undefined : failureOnAnySeed(setup);
+  const [before] = known
+    ? [known]
+    : await bench.observe([[]], after.seeds, mayHarm ? undefined : untilFailed);
   if (before === undefined) return undefined;
   const seen = { before, after, verdict: after.verdict };
   if (after.verdict === 'fail' || clues.failed.some((i) => isClose(after.expectations[i]!)))
@@ -345,6 +348,21 @@ async function testFresh(
   if (mayHarm && losesTooMany(before, after, clues.isOfSafety)) return { ...seen, shortfall: 'harms' };
   const decision = await bench.decide(changes, seeds, wanted);
   return decision && { ...seen, verdict: decision.verdict, ...objectionTo(decision, result) };
+}
+
+/**
+ * The failure with the values of its result, if each of several seeds has missed the bounds. Further seeds would only miss them
+ * again, and failing runs are often the slowest.
+ */
+function failureOnAnySeed({ clues, screen, result }: Setup): Observation | undefined {
+  const expectations = checkedIn(clues.scenario, result);
+  const isUnanimous = ({ verdict, seeds }: ExpectationResult) =>
+    verdict === 'fail' && seeds.length >= Math.max(2, result.seeds.length);
+  return !clues.isOfSafety &&
+    clues.failed.length > 0 &&
+    clues.failed.every((i) => isUnanimous(expectations[i]!))
+    ? { ...screen.base.observation, expectations }
+    : undefined;
 }
 
 /** Why a change with this verdict is no remedy for the failure in `result`, if it is none. */
