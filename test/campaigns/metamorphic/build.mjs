@@ -1,5 +1,5 @@
 /** Loads the compiled modules of a checkout into this process, so that one campaign can measure several builds. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { parse, stringify } from 'yaml';
@@ -21,6 +21,9 @@ export async function openBuild(checkout, folder) {
   const api = {};
   for (const path of MODULES)
     Object.assign(api, await import(pathToFileURL(resolve(checkout, `dist/src/${path}.js`)).href));
+  // Early builds have no compiled tier.
+  const loop = resolve(checkout, 'dist/src/sim/compiled/loop.js');
+  if (existsSync(loop)) api.Loop = (await import(pathToFileURL(loop).href)).Loop;
   const fileOf = (design) => {
     if (typeof design === 'string') return design;
     mkdirSync(folder, { recursive: true });
@@ -50,21 +53,23 @@ export async function openBuild(checkout, folder) {
       const common = { json: true, report: false, advice: false, jobs: 1, out: folder };
       return JSON.parse(await stdoutOf(() => api[command](fileOf(design), { ...common, ...options })));
     },
-    /** Counts in the kernel, which includes pilot runs, baselines and replays whatever the result reports. */
+    /** Counts in the event loops of both engines, which includes pilot runs, baselines and replays whatever the result reports. */
     async countEvents(work) {
-      const { prototype } = api.Kernel;
-      const { run } = prototype;
       let events = 0;
-      prototype.run = function (until, maxEvents) {
-        const before = this.events;
-        const reason = run.call(this, until, maxEvents);
-        events += this.events - before;
-        return reason;
-      };
+      const restores = [api.Kernel, api.Loop ?? []].flat().map(({ prototype }) => {
+        const { run } = prototype;
+        prototype.run = function (until, maxEvents) {
+          const before = this.events;
+          const reason = run.call(this, until, maxEvents);
+          events += this.events - before;
+          return reason;
+        };
+        return () => Object.assign(prototype, { run });
+      });
       try {
         return { value: await work(), events };
       } finally {
-        prototype.run = run;
+        for (const restore of restores) restore();
       }
     },
   };

@@ -71,6 +71,18 @@ const shortSighted = (design: Design) =>
 
 const resultOf = (verdict: string) => ({ verdict, seeds: [], expectations: [{ verdict }] });
 
+test('the events of a run are counted in either engine', async () => {
+  for (const [design, name] of [
+    [HANGING_CALLS, 'compiled'],
+    [LATE_EXPIRY, 'general'],
+  ]) {
+    const { value, events } = await build.countEvents(() =>
+      build.run({ ...design, runs: 1, continue: false }),
+    );
+    expect([value.engine.name, events > 500]).toEqual([name, true]);
+  }
+});
+
 test.each([
   ['hanging calls', 'length', HANGING_CALLS],
   ['a late expiry', 'length', LATE_EXPIRY],
