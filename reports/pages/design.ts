@@ -202,6 +202,7 @@ const summaryOf = (design: DesignResult): Remark[] => [
   remark('Verdict', verdictText(design)),
   remark('Headroom', headroomText(design)),
   remark('Bottleneck', bottleneckText(design)),
+  ...fragilityOf(design),
   ...ninesOf(design.run),
   remark('Worst failure', worstFailureText(design)),
   costRemarks(design.run)[0] ?? remark('Cost', 'Unknown, because the design states no prices'),
@@ -259,10 +260,19 @@ function headroomText({ run, limit, missing }: DesignResult): string {
   const use = busiest
     ? `, where the busiest resource ${limit.hasTimedFaults ? 'peaks' : 'is'} at ${formatRatio(busiest.utilisation)}`
     : '';
-  const isFragile = limit.stability?.trials.some(
-    ({ outcome }) => outcome === 'unknown' || outcome === 'collapses',
-  );
-  return `${amount}. The planned ${limit.daily ? 'peak' : 'load'} is ${loadText(limit, stated)}. ${run.errorBudgets ? 'Between failures, the' : 'The'} objectives hold up to ${loadText(limit, held)}${use}${isFragile ? `. At ${loadText(limit, limit.stability!.load)}, the design may not recover from a short disturbance` : ''}`;
+  return `${amount}. The planned ${limit.daily ? 'peak' : 'load'} is ${loadText(limit, stated)}. ${run.errorBudgets ? 'Between failures, the' : 'The'} objectives hold up to ${loadText(limit, held)}${use}`;
+}
+
+function fragilityOf({ limit }: DesignResult): Remark[] {
+  const { trials = [], load = 0 } = limit?.stability ?? {};
+  return trials.some(({ outcome }) => outcome === 'unknown' || outcome === 'collapses')
+    ? [
+        remark(
+          'Recovery',
+          `At ${loadText(limit!, load)}, the design may not recover from a short disturbance`,
+        ),
+      ]
+    : [];
 }
 
 function bottleneckText({ limit }: DesignResult): string {

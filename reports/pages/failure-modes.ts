@@ -1,6 +1,6 @@
 /** The table of failure modes, and the sentences about it. */
 
-import { formatCount, trimZeros } from '../../src/analysis/format.js';
+import { formatCount, formatShare, trimZeros } from '../../src/analysis/format.js';
 import type { DesignResult, FailureMode } from '../../src/analysis/results/design.js';
 import { formatNumber } from '../../src/kernel/format.js';
 import { listed } from '../../src/kernel/text.js';
@@ -85,6 +85,8 @@ function objectiveColumns({ objectives, failureModes, run }: Design): StudyColum
     }));
 }
 
+const isOutage = ({ errors }: FailureMode): boolean => errors.value! > 0.99;
+
 export function failureTable(modes: readonly FailureMode[], design: Design): Table {
   const usual = Math.min(...design.failureModes.map(({ length_s }) => length_s));
   const hasSeveralClients = new Set(design.failureModes.map(({ client }) => client)).size > 1;
@@ -98,11 +100,16 @@ export function failureTable(modes: readonly FailureMode[], design: Design): Tab
     ...(hasSeveralClients
       ? [{ head: left('Worst hit', 2), cellOf: ({ client = '' }: FailureMode) => client }]
       : []),
-    { head: right('Errors', 9), cellOf: ({ errors }) => estimateCell({ ...errors, unit: 'ratio' }) },
+    {
+      head: right('Errors', 9),
+      // A reader takes a share such as 99.995 % for an availability.
+      cellOf: (mode) =>
+        isOutage(mode) ? formatShare(mode.errors.value!) : estimateCell({ ...mode.errors, unit: 'ratio' }),
+    },
     { head: left('Usual error', 1), cellOf: ({ error }) => error ?? NONE },
     {
       head: right('p99 latency', 6, { brief: 'p99' }),
-      cellOf: ({ p99_ms, errors }) => (errors.value! > 0.99 ? NONE : estimateCell({ ...p99_ms, unit: 'ms' })),
+      cellOf: (mode) => (isOutage(mode) ? NONE : estimateCell({ ...mode.p99_ms, unit: 'ms' })),
     },
     ...objectiveColumns(design),
     {

@@ -22,3 +22,15 @@ expect: [ p99(users) < 500ms ]`).load();
   expect(timeoutsIn(chosen)).toBeLessThan((40 * chosen.duration) / SECOND);
   expect(timeoutsIn(chosen)).toBe(timeoutsIn(withEarlier(chosen, undefined)));
 });
+
+test('a limit at which work has hardly ever waited is not listed', async () => {
+  const { scenario } = await sourceOfText(`
+nodes: { cache: { model: redis, params: { hitRatio: 90% } } }
+clients: { users: { target: cache, arrivals: poisson(40/s) } }`).load();
+  const effects = (waited: number) =>
+    scenario.unstated!.map(({ watch }) => (watch?.kind === 'limit' ? { waited } : {}));
+  const settingsWith = (waited: number) =>
+    assumedIn(scenario, [{ effects: effects(waited) }]).assumed?.map(({ setting }) => setting);
+  expect(settingsWith(0.01)).toContain('nodes.cache.params.threads');
+  expect(settingsWith(1e-7)).toBeUndefined();
+});

@@ -9,6 +9,8 @@ import type { RunSummary } from '../run/summary.js';
 const NEGLIGIBLE: Partial<Record<Watch['kind'], number>> = {
   // Every node has at least one unit of a resource.
   unlimited: 1,
+  // With a shorter mean queue, work waits for less than 0.01 % of the time.
+  limit: 1e-4,
   // The largest measured cost, that of four replicas, almost tripled the load of a node.
   free: 1 / 3,
 };

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { designChapters } from '../../../reports/pages/design.js';
+import { failureTable } from '../../../reports/pages/failure-modes.js';
 import { type DesignResult, designResult } from '../../../src/analysis/results/design.js';
 import { foretellIn } from '../../support/foretell.js';
 
@@ -74,6 +75,12 @@ test('an interrupted search claims neither a headroom nor a bottleneck', () => {
     );
   expect(unmeasuredIn({ ...design, limit: stopped })).toEqual(['Headroom', 'Bottleneck']);
   expect(unmeasuredIn(design)).toEqual([]);
+});
+
+test('the errors of a nearly complete outage do not look like an availability', () => {
+  const errors = { value: 0.999954, ciLow: 0.99991, ciHigh: 0.99999 };
+  const table = JSON.stringify(failureTable([{ ...mode('db unreachable'), errors }], design));
+  expect([table.includes('> 99.9'), table.includes('99.99')]).toEqual([true, false]);
 });
 
 test('the capacity chart names its bounds in words', () => {
