@@ -48,3 +48,25 @@ test('both engines trace the same sample of the operations', () => {
   expect(simulateAndFollow(scenario, models, { seed: '1' }, 'system').traced?.sampled).toBeDefined();
   expect(compareEngines(scenario, '1', true)).toMatchObject(EQUAL);
 });
+
+test.each(['', ', fail 100%'])(
+  'an untraced response between a traced request and a health check parts them (wait 40ms%s)',
+  (end) => {
+    const scenario = scenarioOf(`
+duration: 300ms
+warmUp: 100ms
+network: { latency: 5ms }
+nodes:
+  lb:
+    model: load-balancer
+    params: { upstream: api, check: request, checkOperation: ping, checkInterval: 1ms, checkTimeout: 1s }
+  api: { model: service, params: { operations: { ping: [ wait 1ms ], work: [ wait 40ms${end} ] } } }
+clients:
+  early: { target: lb, operations: { work: 100% }, arrivals: constant(1000/s), from: 88ms, maxOperations: 1 }
+  late: { target: lb, operations: { work: 100% }, arrivals: constant(1000/s), from: 138ms, maxOperations: 1 }`);
+    const { traces } = simulateAndFollow(scenario, models, { seed: '1' }, 'system').traced!;
+    expect(traces.flatMap(({ spans }) => spans.map(({ name }) => name))).toContain('lb → api: work');
+    expect(JSON.stringify(traces)).not.toContain('ping');
+    expect(compareEngines(scenario, '1', true)).toMatchObject(EQUAL);
+  },
+);

@@ -171,6 +171,7 @@ export class Route implements DirectSender {
     // The record of this call.
     tier.network.delivered++;
     tier.calls.ledger.completed++;
+    tier.visits?.resumed(undefined);
     if (outcome !== DEGRADED && this.epoch === loop.epoch && request.dueAt >= loop.epochStart) {
       const cell = this.cell!;
       if (cell.size === cell.batch.length) makeRoom(cell);
@@ -277,6 +278,7 @@ export class Route implements DirectSender {
     edge.balancer.avoid?.(request.server.id);
     flow.attemptFailed(dueAt, reasonOf(failure, cause));
     calls.ledger.completed++;
+    this.tier.visits?.resumed(undefined);
     if (fallback.kind === 'value') {
       flow.count(dueAt, 'fallbacks');
       flow.end(request, true);

@@ -101,6 +101,7 @@ export class Server implements Endpoint {
     )
       node.requests++;
     else if (this.accepts(request) === false) return;
+    tier.visits?.resumed(undefined);
     request.outcome = null;
     this.behaviour.receive(request);
   }

@@ -15,6 +15,7 @@ import type { Attempt } from '../calls/edge.js';
 import { requestOf } from '../calls/request.js';
 import type { Network } from '../world/network.js';
 import type { Node } from '../world/node.js';
+import type { RequestObserver } from '../world/observer.js';
 import type { Trace } from '../world/trace.js';
 import type { World } from '../world/world.js';
 import { byIndex, itemAt, putAt } from './by-index.js';
@@ -50,6 +51,8 @@ export class Tier implements Carrier {
   /** By node id. A node has none before its first start, or if its model runs unchanged. */
   readonly servers = objectList<Endpoint | undefined>();
   readonly network: Network;
+  /** Set in a run with spans. It attributes a call without a parent to the latest work, so it must learn of untraced work too. */
+  readonly visits: RequestObserver | undefined;
   /** The ids of the unanswered requests that models have sent without the call engine. */
   readonly openIds = new Set<number>();
   /** The latency if it is constant, or else -1. */
@@ -72,6 +75,7 @@ export class Tier implements Carrier {
     this.loop = world.kernel as Loop;
     this.calls = world.callers.calls;
     this.network = world.network;
+    this.visits = world.spans?.requests;
     this.latency = world.topology === undefined ? world.network.always : -1;
     this.isSimple = this.latency >= 0 && !isLossy && trace === undefined;
     this.direct = new DirectCalls(this.loop, this.calls.timeouts);

@@ -37,6 +37,8 @@ export interface RequestObserver {
   held(node: Node, message: Message): void;
   /** The node's handler gets a request. */
   received(node: Node, request: Request): void;
+  /** A node turns to a request or a response that is not traced. */
+  resumed(visit: undefined): void;
   /** The node ends work that it has begun itself. */
   endedOwn(node: Node, id: number, result: CallResult): void;
   /** Reports which request the node's next job belongs to, if the model specifies one. */

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { parse, stringify } from 'yaml';
+import { Document, parse, stringify } from 'yaml';
 
 export const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 
@@ -42,6 +42,16 @@ export async function openBuild(checkout, folder) {
           if (!(error instanceof api.ScenarioError)) throw error;
         }),
     withSettings: (design, settings) => parse(api.rewritten(yamlOf(design), settings)),
+    /** Removes the keys that a change has left without effect, such as a backoff for one attempt. A file must not have them. */
+    async withoutUnused(design) {
+      const { problems = [] } = await open(design)
+        .load()
+        .catch((error) => error);
+      const document = new Document(design);
+      for (const { path, expected } of problems)
+        if (expected.includes('no effect')) document.deleteIn(path.split('.'));
+      return document.toJS();
+    },
     /** The result of `foretell run`. */
     async run(design, advice = false) {
       const source = open(design);

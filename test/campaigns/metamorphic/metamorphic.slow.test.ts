@@ -71,6 +71,13 @@ const shortSighted = (design: Design) =>
 
 const resultOf = (verdict: string) => ({ verdict, seeds: [], expectations: [{ verdict }] });
 
+test('a remedy that leaves a backoff without effect gives a valid design', async () => {
+  const users = { ...HANGING_CALLS.clients.users, attempts: 1, backoff: 'constant(10ms)' };
+  const design = { ...HANGING_CALLS, clients: { users } };
+  expect(await build.load(design)).toBeUndefined();
+  expect(await build.load(await build.withoutUnused(design))).toBeDefined();
+});
+
 test('the events of a run are counted in either engine', async () => {
   for (const [design, name] of [
     [HANGING_CALLS, 'compiled'],

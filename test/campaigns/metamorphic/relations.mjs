@@ -108,7 +108,8 @@ async function* answersOf({ build, oracle }, design) {
     const failing = set(design, harm);
     if ((await oracle.measure(failing, 'scout')).every(({ used }) => used < BOUND_FACTOR)) continue;
     const { advice = [] } = await build.run(failing, true);
-    for (const remedy of advice) if (remedy.verdict === 'pass') yield ['remedy', set(failing, remedy.set)];
+    for (const remedy of advice)
+      if (remedy.verdict === 'pass') yield ['remedy', await build.withoutUnused(set(failing, remedy.set))];
     return;
   }
 }
