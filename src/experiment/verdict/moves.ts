@@ -71,12 +71,20 @@ export function* moveFaults(stated: Scenario, measured: Trial, inquiry: Inquiry)
   return { tried };
 }
 
+/** The expectations that apply at any time of the faults. A bound on their own period does, even if it describes their effect. */
+function movingWith(scenario: Scenario): Scenario['expect'] {
+  const required = requirementsOf(scenario);
+  return scenario.expect.filter(
+    (each) => required.includes(each) || ('during' in each && each.during === 'during faults'),
+  );
+}
+
 /** The scenario with its faults later by `shift` ns, and with the expectations that apply then. */
 export function movedBy(scenario: Scenario, shift: number): Scenario {
   const { outage, isChosen } = scenario.timing ?? {};
   const duration = scenario.duration + (isChosen ? Math.max(0, shift) : 0);
   const moved = outage && { outage: { from: outage.from + shift, to: outage.to + shift } };
-  return checking(withTimes(scenario, { shift, duration }, moved), requirementsOf(scenario));
+  return checking(withTimes(scenario, { shift, duration }, moved), movingWith(scenario));
 }
 
 /** At another time, the recovery may take longer. A replay that states the time chooses the duration anew, too. */
@@ -96,7 +104,7 @@ const GOLDEN_RATIO = (Math.sqrt(5) - 1) / 2;
 function shiftsOf(scenario: Scenario, count: number): number[] {
   const { warmUp, duration, timing } = scenario;
   const faults = entriesOf(scenario.faults).filter(isMovable);
-  const expect = requirementsOf(scenario);
+  const expect = movingWith(scenario);
   if (faults.length === 0 || expect.length === 0) return [];
   const first = faults.find(({ at }) => at >= warmUp) ?? faults[0]!;
   // Early in a run, a system is still starting. At its end, the recovery keeps at least half of its time.

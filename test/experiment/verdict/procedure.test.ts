@@ -325,6 +325,20 @@ test('a fault moves against regular work, unless it is pinned', () => {
   expect(verdictOf(system, { ...settings, 'faults.0.pinned': 'true' }).verdict).toBe('pass');
 });
 
+test('a lower bound moves with a fault only if it is about the time of that fault', () => {
+  const system: System = { value: ({ faultAt }) => (faultAt === 30 ? 150 : 50) };
+  const verdictWith = (bound: string) =>
+    verdictOf(system, {
+      'clients.job': '{ target: api, arrivals: constant(3/min) }',
+      faults: '[{ at: 30s, for: 1s, pause: api }]',
+      expect: `[${bound}]`,
+    }).verdict;
+  expect(['max(users) > 100ms during faults', 'max(users) > 100ms'].map(verdictWith)).toEqual([
+    'fail',
+    'pass',
+  ]);
+});
+
 test('the table in the documentation has the values of the code', () => {
   const page = readFileSync(new URL('../../../docs/explanation/verdicts.md', import.meta.url), 'utf8');
   const cells = page
