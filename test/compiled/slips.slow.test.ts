@@ -19,7 +19,7 @@ const SLIPS = {
   'a level that lasts for no time is a maximum': ['level', 'else if (time > 0)', 'else'],
   'a timeout is 1 ns late': ['direct', 'request.dueAt + timeout', 'request.dueAt + timeout + 1'],
   'a fallback of a direct call is not counted': ['route', "flow.count(dueAt, 'fallbacks');", ''],
-  'a refused request has not arrived': ['server', 'tier.world.work.arrived(', 'void ('],
+  'a refused request has not arrived': ['server', 'tier.world.work.arrived(', 'Boolean('],
   'a crash resets no direct call': ['route', 'request.outcome === null', 'false'],
   'a failure after a write has no effect': ['task', 'if (isRead === false) this.hasChanged = true;', ''],
   'a client keeps a session with an unknown outcome': ['clients', "outcome !== 'info' && ", ''],

@@ -42,14 +42,17 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
   const place = { home: homeOf(options.out, file), name: `sweep-${hashOf(partsOf(source, plan, options))}` };
   const { resume = false } = options;
   const stored = join(place.home, place.name, 'points.jsonl');
-  const store = openStore(stored, resume, plan.parameters);
-  if (store.dropped)
-    process.stderr.write(`${file}: the last point was saved incompletely and will run again\n`);
-  const before = store.size;
-  const all = formatCount(plan.size, 'point');
-  if (resume && before > 0) process.stderr.write(`${file}: ${before} of ${all} already completed\n`);
   // The sweep saves each completed point itself, so the runner does not need to save individual runs.
-  const result = await withRunner({ ...options, out: undefined }, (runner) => runSweep(plan, store, runner));
+  // It handles Ctrl-C from the moment at which the file of points exists.
+  const { store, result } = await withRunner({ ...options, out: undefined }, async (runner) => {
+    const store = openStore(stored, resume, plan.parameters);
+    if (store.dropped)
+      process.stderr.write(`${file}: the last point was saved incompletely and will run again\n`);
+    const all = formatCount(plan.size, 'point');
+    if (resume && store.size > 0)
+      process.stderr.write(`${file}: ${store.size} of ${all} already completed\n`);
+    return { store, result: await runSweep(plan, store, runner) };
+  });
   if (result === undefined) return exitUnlessInterrupted('inconclusive');
   const { families, models } = await loadModels(source.modelFiles([]));
   const assumptions = assumptionsOf({ scenario: plan.scenario, models }, sweptText(plan));
