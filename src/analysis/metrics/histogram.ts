@@ -4,8 +4,8 @@
  * The buckets are log-linear, as in HdrHistogram (G. Tene). Each octave [2^k, 2^(k+1)) has 128 equal buckets, so the
  * middle of a bucket is within 1/256 (0.39 %) of any value in it. Values below 256 are exact.
  *
- * Only the octaves from the smallest positive value to the largest one have counters, which take 1 KiB each. Latencies
- * from 1 ms to 1 s take 11 KiB, and no histogram more than 47 KiB. The first 64 values are kept in a list instead, because
+ * Only the octaves from the smallest positive value to the largest one have counters, which take 0.5 KiB each. Latencies
+ * from 1 ms to 1 s take 5.5 KiB, and no histogram more than 47 KiB. The first 64 values are kept in a list instead, because
  * short runs have many nearly empty histograms.
  *
  * A value may be infinite, such as the latency of a request without a response. Infinite values count in quantiles, but
@@ -18,6 +18,9 @@ import { objectList } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import { highWord, powerOfTwo } from '../../kernel/math/bits.js';
 
+/** A histogram with {@link NARROW_MAX} values or more has doubles. */
+type Counters = Int32Array | Float64Array;
+
 /** A histogram's data, which should be accessed only through the functions of this file. */
 export interface Histogram {
   /**
@@ -26,7 +29,7 @@ export interface Histogram {
    */
   readonly totals: Float64Array;
   /** The counters of the positive values. The buckets up to 127 are the values themselves, and then each octave has 128. */
-  counters: Float64Array | undefined;
+  counters: Counters | undefined;
   /** The recorded finite values, in ascending order. Used only while there are no `counters`. */
   readonly few: number[];
 }
@@ -39,6 +42,7 @@ export interface Bucket {
 
 const FEW_MAX = 64;
 const SUB_BUCKETS = 128;
+const NARROW_MAX = 2 ** 30;
 /** The low part of the sum stays below this value, 2^52, so that adding two low parts is exact. */
 const CARRY = 4_503_599_627_370_496;
 /** The sum of 1,024 values below this one is exact. */
@@ -92,7 +96,7 @@ function add(histogram: Histogram, value: number): void {
   }
 }
 
-const NO_COUNTERS = new Float64Array(0);
+const NO_COUNTERS = new Int32Array(0);
 
 /** Moves the values of the list to their buckets. */
 function useCounters(histogram: Histogram): void {
@@ -100,7 +104,7 @@ function useCounters(histogram: Histogram): void {
   if (histogram.counters !== undefined) return;
   histogram.counters = NO_COUNTERS;
   const least = few.find((value) => value > 0);
-  if (least !== undefined) cover(histogram, bucketOf(least), bucketOf(few.at(-1)!));
+  if (least !== undefined) cover(histogram, bucketOf(least), bucketOf(few.at(-1)!), 0);
   while (few.length > 0) countIn(histogram, few.pop()!, 1);
 }
 
@@ -109,18 +113,20 @@ function countIn(histogram: Histogram, value: number, count: number): void {
   if (value === 0) totals[ZEROS]! += count;
   else {
     const bucket = bucketOf(value);
-    cover(histogram, bucket, bucket)[bucket - totals[FIRST]!]! += count;
+    cover(histogram, bucket, bucket, count)[bucket - totals[FIRST]!]! += count;
   }
 }
 
-/** Returns the counters, which then include the octaves of both buckets. */
-function cover(histogram: Histogram, low: number, high: number): Float64Array {
+/** Returns the counters, which then include the octaves of both buckets, and can take `count` more values. */
+function cover(histogram: Histogram, low: number, high: number, count: number): Counters {
   const { totals } = histogram;
   const old = histogram.counters!;
   const first = old.length === 0 ? low : totals[FIRST]!;
-  if (low >= first && high < first + old.length) return old;
+  const isNarrow = totals[COUNT]! + count < NARROW_MAX;
+  if (low >= first && high < first + old.length && (isNarrow || old instanceof Float64Array)) return old;
   const start = Math.min(low, first) & -SUB_BUCKETS;
-  const counters = new Float64Array((Math.max(high, first + old.length - 1) | (SUB_BUCKETS - 1)) + 1 - start);
+  const length = (Math.max(high, first + old.length - 1) | (SUB_BUCKETS - 1)) + 1 - start;
+  const counters = isNarrow ? new Int32Array(length) : new Float64Array(length);
   counters.set(old, first - start);
   totals[FIRST] = start;
   histogram.counters = counters;
@@ -148,7 +154,7 @@ export function recordValues(histogram: Histogram, values: readonly number[], co
   const { totals } = histogram;
   if (least === most) countIn(histogram, least, count);
   else {
-    const counters = cover(histogram, bucketOf(least), bucketOf(most));
+    const counters = cover(histogram, bucketOf(least), bucketOf(most), count);
     const first = totals[FIRST]! | 0;
     for (let i = 0; i < count; i++) counters[bucketOf(values[i]!) - first]! += 1;
   }
@@ -180,7 +186,7 @@ export function mergeHistogram(target: Histogram, source: Histogram): void {
   const { counters, totals: from } = source;
   if (counters !== undefined) useCounters(target);
   if (counters !== undefined && counters.length > 0) {
-    const sums = cover(target, from[FIRST]!, from[FIRST]! + counters.length - 1);
+    const sums = cover(target, from[FIRST]!, from[FIRST]! + counters.length - 1, from[COUNT]!);
     const shift = (from[FIRST]! - into[FIRST]!) | 0;
     for (let i = 0; i < counters.length; i++) sums[shift + i]! += counters[i]!;
   }
