@@ -78,8 +78,8 @@ export const measuresLag = (group: MonitoredGroup<any>): boolean =>
 /** The part of a monitor that measures the replication lag of each write at each replica. */
 export class LagMeter {
   /** The time at which the primary applied the write at index `first + i`, or `undefined` for other entries. */
-  private times: (Instant | undefined)[] = [];
-  private first = 1;
+  private times: (Instant | undefined)[] = [undefined];
+  private first = 0;
   private trimAt = TRIM_AFTER;
   /** The last index that was measured for each node. */
   private readonly measured: Map<NodeId, number>;

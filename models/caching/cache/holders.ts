@@ -68,7 +68,7 @@ function createHolders(group: Group): Holders {
   );
   const placer = partitionerOf(layout);
   const placesOf = createReplicas(placer, replicas);
-  const keys = new Array<Json | undefined>(RECENT).fill(undefined);
+  const keys = new Array<Json>(RECENT).fill(Number.NaN);
   const holders = new Array<readonly NodeId[]>(RECENT).fill(members);
   return (key) => {
     const slot = typeof key === 'number' ? key & (RECENT - 1) : 0;

@@ -185,7 +185,7 @@ class Cache implements Behaviour {
     if (f.startsWith('peer-')) this.server.tier.giveUp(`the operation ${f} of a cache`);
     if (f === 'invalidate') return 'delete';
     if (isRead(request, this.ctx)) return 'read';
-    if (f === 'fill') return f;
+    if (f === 'fill') return 'fill';
     if (isSet(request, this.ctx)) return 'set';
     if (f !== 'delete') this.server.tier.giveUp(`the operation ${f} of a cache`);
     return 'delete';

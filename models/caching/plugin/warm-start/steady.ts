@@ -153,9 +153,12 @@ function steadyOf(
       return entries;
     });
   const characteristic = solve(occupancy, entriesMax(settings));
-  const rows: number[] = [];
+  const rows = new Float64Array(ROWS + 2).fill(-1);
   let count: number | undefined;
-  const rowAt = (row: number) => (rows[row] ??= occupancy(characteristic * (row / ROWS) * (row / ROWS)));
+  const rowAt = (row: number) => {
+    if (rows[row]! < 0) rows[row] = occupancy(characteristic * (row / ROWS) * (row / ROWS));
+    return rows[row]!;
+  };
   return {
     loads,
     lifetime: (space) => lifetimeAt(space, characteristic),

@@ -43,6 +43,13 @@ function create(store: Store, { bytes, samples = 5 }: Settings, among: Among, ra
   const cost = (size: number) => (bytes ? memoryOf(size) : size);
   const limit = store.capacity - (bytes ? REDIS_EMPTY_BYTES : 0);
   let used = 0;
+  /** Many caches never fill up, so the table of all keys is built for the first eviction. */
+  let hasAll = false;
+
+  function addAll(): void {
+    hasAll = true;
+    for (let slot = queue.oldest; slot !== NONE; slot = store.table.newer(slot)) candidates.add(slot);
+  }
 
   function remove(slot: Slot): void {
     used -= cost(store.table.size(slot));
@@ -55,6 +62,7 @@ function create(store: Store, { bytes, samples = 5 }: Settings, among: Among, ra
     insert(key, size) {
       const needed = cost(size);
       while (used + needed > limit) {
+        if (among === 'all' && !hasAll) addAll();
         if (needed > limit || candidates.count === 0) return NONE;
         const slot = victim();
         remove(slot);
@@ -62,7 +70,7 @@ function create(store: Store, { bytes, samples = 5 }: Settings, among: Among, ra
       }
       used += needed;
       const slot = store.add(key, size, queue);
-      if (among === 'all') candidates.add(slot);
+      if (hasAll) candidates.add(slot);
       ranking?.start?.(slot);
       return slot;
     },

@@ -7,7 +7,8 @@ import type { Candidate, Picker } from '../../../../src/model/index.js';
  */
 export function roundRobin<S extends Candidate>(servers: readonly S[]): Picker<S> {
   const credits = servers.map(() => 0);
-  let cost: number | undefined;
+  /** The largest weight, or -1 if it must be found again. */
+  let cost = -1;
   let turn = 0;
   return {
     pick(allowed) {
@@ -24,7 +25,7 @@ export function roundRobin<S extends Candidate>(servers: readonly S[]): Picker<S
         return next;
       }
       if (!servers.some(allowed)) return undefined;
-      cost ??= servers.reduce((most, { weight }) => Math.max(most, weight), 0);
+      if (cost < 0) cost = servers.reduce((most, { weight }) => Math.max(most, weight), 0);
       for (;;) {
         const server = servers[turn++ % servers.length]!;
         if (!allowed(server)) continue;
@@ -34,7 +35,7 @@ export function roundRobin<S extends Candidate>(servers: readonly S[]): Picker<S
       }
     },
     weightChanged() {
-      cost = undefined;
+      cost = -1;
     },
   };
 }
