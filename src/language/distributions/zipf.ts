@@ -70,12 +70,14 @@ function searchIn(cumulative: Float64Array): (u: number) => number {
     while (rank < cumulative.length - 1 && cumulative[rank]! <= cell / cells) rank++;
     guide[cell] = rank;
   }
+  const widest = guide.reduce((most, rank, cell) => Math.max(most, rank - (guide[cell - 1] ?? rank)), 1);
+  const firstStep = 1 << (31 - Math.clz32(widest));
+  const padded = new Float64Array(cumulative.length + 2 * firstStep).fill(Infinity);
+  padded.set(cumulative);
   return (u) => {
-    const cell = Math.floor(u * cells);
-    let low = guide[cell]!;
-    // The processor could not predict a branch on the comparison.
-    for (let length = guide[cell + 1]! - low; length > 0; length >>= 1)
-      low += ((length + 1) >> 1) * +(cumulative[low + ((length - 1) >> 1)]! <= u);
+    let low = guide[(u * cells) | 0]!;
+    // Every search takes the same steps without a branch, so that the processor can overlap several of them.
+    for (let step = firstStep; step > 0; step >>= 1) low += step * +(padded[low + step - 1]! <= u);
     return low;
   };
 }

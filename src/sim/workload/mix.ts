@@ -63,7 +63,7 @@ export class Mix {
     }));
     this.only = this.kinds.length === 1 ? this.kinds[0] : undefined;
     this.compares = this.kinds.some(({ f }) => f === 'cas');
-    this.draws = new ReadAhead(() => stream('operations'));
+    this.draws = new ReadAhead(() => stream('operations'), this.toKinds.bind(this));
     const pick = keyPicker(group.keys, stream('keys'));
     const isPure = !stream('keys').isBranching && !('keyword' in group.keys) && group.keys.count < ownKey(0);
     this.keysMax = isPure ? KEYS_MAX : 1;
@@ -78,14 +78,17 @@ export class Mix {
   }
 
   nextKind(): Kind {
-    return this.only ?? this.drawKind();
+    return this.only ?? this.kinds[this.draws.take() | 0]!;
   }
 
-  private drawKind(): Kind {
+  /** Replaces uniform numbers by the indexes of kinds. */
+  private toKinds(batch: number[]): void {
     const { kinds } = this;
-    let i = 0;
-    for (let u = this.draws.take(); i < kinds.length - 1 && u >= kinds[i]!.weight; i++) u -= kinds[i]!.weight;
-    return kinds[i]!;
+    for (let k = 0; k < batch.length; k++) {
+      let i = 0;
+      for (let u = batch[k]!; i < kinds.length - 1 && u >= kinds[i]!.weight; i++) u -= kinds[i]!.weight;
+      batch[k] = i;
+    }
   }
 
   nextKey(): number {
