@@ -55,6 +55,12 @@ export function withField<T>(
   return copy;
 }
 
+/** Returns the same text as the one copy that V8 keeps of it, which compares as fast as a literal. */
+export const interned = (text: string): string => Object.keys({ [text]: 0 })[0]!;
+
+/** Calls a function that each run creates anew. For a plain call, V8 compiles the caller in the first run, and again in the second. */
+export const callOfRun = (run: () => void): void => Reflect.apply(run, undefined, []);
+
 /** `count` consecutive whole numbers. */
 export function numbersFrom(first: number, count: number): number[] {
   const numbers: number[] = [];

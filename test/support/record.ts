@@ -44,13 +44,13 @@ export function recordOperations(clients: Clients, times: RunTimes, faults: read
   const grid = createGrid(times);
   const clock = { now: 0 };
   const recorder = new SeriesRecorder(grid.borders, clock);
-  const faultySince = (since: number) =>
+  const activeSince = (since: number) =>
     times.faults.some(({ from, to }) => from <= clock.now && to >= since);
   const events: { readonly at: number; run(): void }[] = [];
   for (const { name, operations } of clients) {
     const group = recorder.operations(name, {
       outages: 'by name',
-      ...(times.faults.length > 0 && { faultySince }),
+      ...(times.faults.length > 0 && { faults: { activeSince } }),
     });
     for (const each of operations) {
       let open: OpenOperation;

@@ -1,11 +1,12 @@
 /** Records a flow of work. `due` is the instant at which a piece of work was due. */
 
 import type { Instant } from '../../kernel/time.js';
+import { createHistogram } from '../metrics/histogram.js';
 import { createOutcomes, mergeOutcomes } from '../metrics/metrics.js';
 import { addDuration, addDurations, DURATIONS, emptyBatch } from './durations.js';
 import { ALL_TIME } from './grid.js';
 import type { Durations, Flow, FlowCell } from './time-series.js';
-import { type CellKind, type Timeline, Track } from './track.js';
+import { anticipate, type CellKind, type Timeline, Track } from './track.js';
 
 /** Errors are free text, so a cell counts further reasons together. */
 const REASONS_MAX = 20;
@@ -49,6 +50,12 @@ const COUNTS = Object.entries(FLOW.create(ALL_TIME)).flatMap(([name, value]) =>
 
 export const othersIn = (cell: FlowCell) =>
   (cell.others ??= { due: createOutcomes(), ended: createOutcomes(), failures: DURATIONS.create() });
+
+anticipate(FLOW, {
+  histogram: createHistogram(),
+  reasons: new Map(),
+  others: othersIn(FLOW.create(ALL_TIME)),
+});
 
 export class FlowRecorder extends Track<FlowCell> {
   constructor(

@@ -2,7 +2,7 @@
 
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { GaugeCell } from './time-series.js';
-import { type CellKind, type Clock, type Timeline, Track } from './track.js';
+import { anticipate, type CellKind, type Clock, type Timeline, Track } from './track.js';
 
 export const GAUGE: CellKind<GaugeCell> = {
   create: () => ({
@@ -30,6 +30,8 @@ export const GAUGE: CellKind<GaugeCell> = {
     into.rejected += from.rejected;
   },
 };
+
+anticipate(GAUGE, { busy: 0.5, present: 0.5, waiting: 0.5 });
 
 /** Receives the mean levels of a member of a resource in an interval. */
 export type LevelListener = (

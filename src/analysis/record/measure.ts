@@ -3,10 +3,10 @@ import { cached } from '../../kernel/cached.js';
 import type { Json } from '../../kernel/json.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { addToBins, type Bin, EXACT_MAX, type Sample } from '../metrics/sample.js';
-import { addDuration, addDurations, DURATIONS } from './durations.js';
+import { addDuration, addDurations, DURATIONS, emptyBatch } from './durations.js';
 import { ALL_TIME } from './grid.js';
 import type { Cells, Durations, Measure, MeasureCell } from './time-series.js';
-import { type CellKind, merged, type Timeline, Track } from './track.js';
+import { anticipate, type CellKind, merged, type Timeline, Track } from './track.js';
 
 /** After the first {@link EXACT_MAX} values of a run, each cell keeps this many exactly. */
 const EXACT_IN_CELL_MAX = 2000;
@@ -17,7 +17,15 @@ const OUTCOMES_MAX = 2000;
 const binsOf = (cell: MeasureCell): Map<number, Bin> => (cell.bins ??= new Map());
 
 export const MEASURE: CellKind<MeasureCell> = {
-  create: () => ({ values: [], bins: undefined, count: 0, sum: 0, lost: 0, ages: [], undecided: [] }),
+  create: () => ({
+    values: emptyBatch().slice(1),
+    bins: undefined,
+    count: 0,
+    sum: 0,
+    lost: 0,
+    ages: [],
+    undecided: [],
+  }),
   merge(into, from) {
     const exact = Math.min(from.values.length, EXACT_MAX - into.values.length);
     for (let i = 0; i < from.values.length; i++)
@@ -32,6 +40,10 @@ export const MEASURE: CellKind<MeasureCell> = {
   },
 };
 
+anticipate(MEASURE, { bins: new Map(), sum: 0.5 });
+
+const NO_CELL = MEASURE.create(ALL_TIME);
+
 /** Receives `count` equal values. `Infinity` stands for work that was lost or never finished. */
 export type ValueListener = (at: Instant, value: number, count: number, key: Json | undefined) => void;
 
@@ -40,7 +52,7 @@ export class MeasureRecorder extends Track<MeasureCell> {
   private exact = 0;
   /** For 0 and for 1, the cell in which that value was last counted, and its bin there. */
   private readonly outcomes = [0, 1].map(() => ({
-    cell: undefined as MeasureCell | undefined,
+    cell: NO_CELL,
     bin: undefined as Bin | undefined,
   }));
 

@@ -1,6 +1,6 @@
 /** Records the operations of a client group in its flows. The definitions are in `metrics/metrics.ts`. */
 
-import { objectList, put } from '../../kernel/collect.js';
+import { callOfRun, objectList, put } from '../../kernel/collect.js';
 import { type ErrorCode, isAbort } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';
 import type { Instant } from '../../kernel/time.js';
@@ -73,16 +73,28 @@ function countIn(
   outcome: Exclude<Ending['outcome'], 'ok' | 'assumed'>,
   ending: Ending,
 ): void {
-  outcomes[outcome]++;
+  // V8 is slow to find a field by its name.
+  if (outcome === 'info') outcomes.info++;
+  else if (outcome === 'fail') outcomes.fail++;
+  else if (outcome === 'degraded') outcomes.degraded++;
+  else outcomes[outcome]++;
   if (isAborted(ending)) outcomes.aborted++;
   if (isAborted(ending) && ending.code === 'deadlock') outcomes.deadlocks++;
 }
 
 export type OperationListener = (operation: OpenOperation, ending: Ending, isDuringFaults: boolean) => void;
 
+/** A series that takes a value for each operation. It is faster than a listener, because a plain success needs no callback. */
+export interface OperationSeries {
+  readonly track: { add(at: Instant, value: number, count: number): void };
+  /** The value of a plain success, unless that is its latency. */
+  readonly ofSuccess: number | undefined;
+  readonly ofOthers: OperationListener;
+}
+
 export interface OperationOptions {
   /** Whether a fault has been active at any time since an instant. Runs without faults omit it. */
-  readonly faultySince?: ((from: Instant) => boolean) | undefined;
+  readonly faults?: { activeSince(from: Instant): boolean } | undefined;
   /** Which outages are recorded besides those of all operations. Without it, none are. */
   readonly outages?: 'by name' | 'by name and class' | undefined;
 }
@@ -91,6 +103,7 @@ const newOperation = (): OpenOperation => new OpenOperation();
 
 export class OperationRecorder {
   readonly listeners = objectList<OperationListener>();
+  readonly series = objectList<OperationSeries>();
   /** Clients may replace it, to keep their own fields in the same object. */
   create = newOperation;
   private awaited = { until: -Infinity, ended() {} };
@@ -137,7 +150,7 @@ export class OperationRecorder {
     outages?.all.end(operation.inAll, isResponse);
     outages?.name.end(operation.inName, isResponse);
     outages?.keyClass?.end(operation.inClass, isResponse);
-    if (operation.dueAt <= this.awaited.until) this.awaited.ended();
+    if (operation.dueAt <= this.awaited.until) callOfRun(this.awaited.ended);
     operation.part = undefined;
     operation.nextFree = this.free;
     this.free = operation;
@@ -183,14 +196,20 @@ export class OperationRecorder {
 
   private write(operation: OpenOperation, ending: Ending): void {
     const { flow: outside, duringFaults } = operation.part!;
-    const { faultySince } = this.options;
-    const isDuringFaults = faultySince?.(operation.dueAt) === true;
+    const { faults } = this.options;
+    const isDuringFaults = faults?.activeSince(operation.dueAt) === true;
     const flow = isDuringFaults ? duringFaults : outside;
     for (let i = 0; i < this.listeners.length; i++) this.listeners[i]!(operation, ending, isDuringFaults);
+    for (let i = 0; i < this.series.length; i++) {
+      const { track, ofSuccess, ofOthers } = this.series[i]!;
+      if (ending !== OK) ofOthers(operation, ending, isDuringFaults);
+      else if (ofSuccess !== undefined) track.add(operation.dueAt, ofSuccess, 1);
+      else track.add(operation.dueAt, this.timeline.clock.now - operation.dueAt, 1);
+    }
     if (ending !== OK && !this.countOutcome(flow, operation, ending)) return;
     flow.end(operation, ending.outcome === 'degraded');
     // A throughput counts a response by the time of its arrival.
-    if (!isDuringFaults || faultySince!(this.timeline.clock.now)) return;
+    if (!isDuringFaults || faults!.activeSince(this.timeline.clock.now)) return;
     flow.current().completed--;
     outside.current().completed++;
   }
@@ -231,7 +250,7 @@ export class OperationRecorder {
       name: this.outagesOf(name),
       keyClass: keyClass && options.outages === 'by name and class' ? this.outagesOf(keyClass) : undefined,
     };
-    parts.push({ name, keyClass, flow, duringFaults: options.faultySince ? flowOf(true) : flow, outages });
+    parts.push({ name, keyClass, flow, duringFaults: options.faults ? flowOf(true) : flow, outages });
     return parts.at(-1)!;
   }
 

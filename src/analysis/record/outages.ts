@@ -24,6 +24,8 @@ const OUTAGES: CellKind<OutageCell> = {
 };
 
 const FIRST_CAPACITY = 4;
+/** The ring grows to this size even if few operations are open, so that it is seldom full. */
+const USUAL_CAPACITY = 32;
 
 export class OutageRecorder extends Track<OutageCell> {
   /** A ring with the start and the end of each operation from number `head` up to `count`. Earlier ones no longer matter. */
@@ -33,6 +35,8 @@ export class OutageRecorder extends Track<OutageCell> {
   private count = 0;
   /** The end of the last success, if there has been one. */
   private last = Number.NEGATIVE_INFINITY;
+  /** The highest number that has succeeded since `head` was last advanced, or -1. */
+  private succeeded = -1;
   private startUp: readonly Outage[] = [];
 
   constructor(timeline: Timeline) {
@@ -41,7 +45,7 @@ export class OutageRecorder extends Track<OutageCell> {
 
   /** Returns the number of an operation that begins now. */
   begin(): number {
-    if (this.count - this.head > this.mask) this.grow();
+    if (this.count - this.head > this.mask) this.makeRoom();
     const { times } = this;
     const place = (this.count & this.mask) << 1;
     times[place] = this.clock.now;
@@ -50,24 +54,28 @@ export class OutageRecorder extends Track<OutageCell> {
   }
 
   end(number: number, isResponse: boolean): void {
-    const { times, mask, count, last } = this;
+    const { last } = this;
     const { now } = this.clock;
-    let { head } = this;
-    // An operation is ignored if one that started later has succeeded.
-    let overtaken = -1;
-    if (number >= head) {
-      overtaken = times[(number & mask) << 1]!;
-      times[((number & mask) << 1) | 1] = now;
-    }
-    if (isResponse === false) return;
     // No outage can have begun before the last success.
-    if (now >= this.to || last < this.from || now - last > this.cell.longest) this.examine();
+    const isUsual =
+      isResponse === true && now < this.to && last >= this.from && now - last <= this.cell.longest;
+    if (!isUsual) this.advance();
+    if (number >= this.head) this.times[((number & this.mask) << 1) | 1] = now;
+    if (isResponse === false) return;
+    if (!isUsual) this.examine();
     this.last = now;
-    for (; head < count; head++) {
-      const place = (head & mask) << 1;
-      if (times[place | 1]! > now && times[place]! >= overtaken) break;
-    }
+    if (number > this.succeeded) this.succeeded = number;
+  }
+
+  /** Drops the operations that had ended by the last success. An operation is also ignored if one that started later has succeeded. */
+  private advance(): void {
+    const { succeeded, count } = this;
+    if (succeeded < 0) return;
+    let head = Math.max(this.head, succeeded);
+    while (head > this.head && this.startOf(head - 1) === this.startOf(succeeded)) head--;
+    while (head < count && this.endOf(head) <= this.last) head++;
     this.head = head;
+    this.succeeded = -1;
   }
 
   private examine(): void {
@@ -86,14 +94,17 @@ export class OutageRecorder extends Track<OutageCell> {
   }
 
   /** In two copies in a row, each operation is also at its new place. */
-  private grow(): void {
+  private makeRoom(): void {
     const { times } = this;
+    this.advance();
+    if (2 * (this.count - this.head) <= this.mask && this.mask >= USUAL_CAPACITY - 1) return;
     this.times = times.concat(times);
     this.mask = times.length - 1;
   }
 
   /** The length of the longest outage in a period. */
   longestIn(period: Period, firstFaultAt: Instant): Duration {
+    this.advance();
     const startUp = this.startUp.map(({ from, to }) => ({ from: Math.max(from, firstFaultAt), to }));
     return [...startUp, ...this.total().crossing, ...this.current()].reduce(
       (most, { from, to }) => Math.max(most, Math.min(to, period.to) - Math.max(from, period.from)),

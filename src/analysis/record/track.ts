@@ -37,8 +37,11 @@ export class Track<Cell> {
   protected from: Instant = Number.NEGATIVE_INFINITY;
   protected to: Instant = Number.NEGATIVE_INFINITY;
   protected readonly clock: Clock;
-  /** The index of the last cell that was searched for. Work often ends in the order in which it began. */
-  private found = 0;
+  /**
+   * The last cell that was searched for. Work often ends in the order in which it began. It is an object, because V8 is
+   * slow to read the fields of a class with so many subclasses.
+   */
+  private readonly found = { cell: undefined as Cell, from: -0, to: -0 };
 
   constructor(
     protected readonly timeline: Timeline,
@@ -50,29 +53,31 @@ export class Track<Cell> {
 
   /** Returns the cell of an instant for writing. The instant must not be in the future. */
   at(instant: Instant): Cell {
-    if (instant >= this.from && instant < this.to) return this.cell;
-    const { borders } = this.timeline;
-    if (!(instant >= borders[this.found]! && instant < borders[this.found + 1]!))
-      this.found = cellAt(this.timeline, instant);
-    const { found, cells, shared } = this;
-    const cell = found < cells.length ? cells[found] : undefined;
-    const isOwn = cell !== undefined && (found >= shared.length || cell !== shared[found]);
-    return isOwn && instant < this.to ? cell : this.open(found, isOwn);
+    const { found } = this;
+    return instant >= found.from && instant < found.to ? found.cell : this.find(instant);
   }
 
-  private open(index: number, isOwn: boolean): Cell {
-    const {
-      cells,
-      timeline: { borders },
-    } = this;
-    const period = { from: borders[index]!, to: borders[index + 1] ?? Infinity };
-    if (!isOwn) cells[index] = merged(this.kind, [cells[index]], period);
-    if (period.from >= this.to) {
-      this.cell = cells[index]!;
-      this.from = period.from;
-      this.to = period.to;
+  private find(instant: Instant): Cell {
+    if (instant >= this.from && instant < this.to) return this.cell;
+    const { found, cells, shared, timeline, kind } = this;
+    const index = cellAt(timeline, instant);
+    const from = timeline.borders[index]!;
+    const to = timeline.borders[index + 1] ?? Infinity;
+    let cell = index < cells.length ? cells[index] : undefined;
+    if (cell === undefined || (index < shared.length && cell === shared[index])) {
+      const copy = kind.create({ from, to });
+      if (cell !== undefined) kind.merge(copy, cell);
+      cell = cells[index] = copy;
     }
-    return cells[index]!;
+    if (from >= this.to) {
+      this.cell = cell;
+      this.from = from;
+      this.to = to;
+    }
+    found.cell = cell;
+    found.from = from;
+    found.to = to;
+    return cell;
   }
 
   /** Calls `write` with each cell that a past interval touches, and with the part of the interval in it. */
@@ -112,19 +117,29 @@ export class Track<Cell> {
   /** Frees the cells that have ended before an instant. */
   forget(before: Instant): void {
     this.cells.fill(undefined, 0, cellAt(this.timeline, before));
+    this.found.to = Number.NEGATIVE_INFINITY;
   }
 
   /** Begins a reading. Returns the function that takes back its writes, also those to the fields of a subclass. */
   save(): () => void {
     this.shared = this.cells.slice();
-    this.from = this.to = Number.NEGATIVE_INFINITY;
+    this.from = this.to = this.found.to = Number.NEGATIVE_INFINITY;
     const saved = { ...this, cells: this.cells.slice() };
     return () => {
+      this.found.to = Number.NEGATIVE_INFINITY;
       // V8 recompiles the code that reads a field when that is first assigned.
       for (const key in saved)
         if (this[key as never] !== saved[key as never]) this[key as never] = saved[key as never];
     };
   }
+}
+
+/**
+ * Shows V8 which values the fields of such cells will get. It would otherwise discard all code that reads a cell when a field
+ * first gets a fraction or an object.
+ */
+export function anticipate<Cell extends object>(kind: CellKind<Cell>, values: Partial<Cell>): void {
+  Object.assign(kind.create(ALL_TIME), values);
 }
 
 /** Adds cells up in a new one. */

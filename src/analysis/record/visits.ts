@@ -1,10 +1,11 @@
 /** Records the jobs of one class that leave a station, on all nodes of a group together. */
 
 import type { Duration, Instant } from '../../kernel/time.js';
+import { createHistogram } from '../metrics/histogram.js';
 import { addCounts } from '../metrics/station.js';
 import { addDuration, DURATIONS, emptyBatch } from './durations.js';
 import type { VisitCell } from './time-series.js';
-import { type CellKind, type Timeline, Track } from './track.js';
+import { anticipate, type CellKind, type Timeline, Track } from './track.js';
 
 export interface Visit {
   readonly class: string | undefined;
@@ -44,6 +45,14 @@ const VISITS: CellKind<VisitCell> = {
     if (from.dropped) addCounts(droppedIn(into), from.dropped);
   },
 };
+
+anticipate(VISITS, { histogram: createHistogram(), unservedTime: 0.5, dropped: new Map() });
+
+/** Records that a job has found all servers busy. */
+export function addWait(cell: VisitCell, waited: Duration): void {
+  cell.delayed++;
+  if (waited > 0) addDuration(cell.waits, waited);
+}
 
 export class VisitRecorder extends Track<VisitCell> {
   constructor(
@@ -86,9 +95,7 @@ export class VisitRecorder extends Track<VisitCell> {
     }
     const cell = arrivedAt >= this.from && arrivedAt < this.to ? this.cell : this.at(arrivedAt);
     addDuration(cell, sojourn);
-    if (waited === undefined) return;
-    cell.delayed++;
-    if (waited > 0) addDuration(cell.waits, waited);
+    if (waited !== undefined) addWait(cell, waited);
   }
 
   /** A job leaves without complete service. */

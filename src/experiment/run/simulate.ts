@@ -28,7 +28,7 @@ import { CompiledClients } from '../../sim/compiled/clients.js';
 import { Tier, Unsupported } from '../../sim/compiled/tier.js';
 import { Control } from '../../sim/deployments/control-plane.js';
 import { isInstant } from '../../sim/faults/index.js';
-import { type FaultPlan, scheduleFaults } from '../../sim/faults/schedule.js';
+import { BegunFaults, scheduleFaults } from '../../sim/faults/schedule.js';
 import type { Journal } from '../../sim/journal/world.js';
 import { sampleConnections } from '../../sim/sessions/sampler.js';
 import { sessionsOf } from '../../sim/sessions/sessions.js';
@@ -365,16 +365,13 @@ function assemble(world: World, current: () => Scenario, models: Models, options
   const control = new Control(world);
   world.control = control;
   control.deploy(deployedIn(scenario, models, world));
-  const faultySince =
-    scenario.faults.length === 0 || options.hasOneWindow
-      ? undefined
-      : (from: Instant) => faults.activeSince(from);
+  const begun = scenario.faults.length === 0 || options.hasOneWindow ? undefined : new BegunFaults();
   const deletes = watchDeletes(world, scenario);
-  const clients = addClientGroups(world, scenario, options, { needs, faultySince, deletes });
+  const clients = addClientGroups(world, scenario, options, { needs, begun, deletes });
   const sample = sampleMeasures(world, scenario, needs);
   const subjects = new BoundedSubjects(world, scenario);
   if (options.onSend !== undefined) watchMessages(world, options.onSend);
-  const faults: FaultPlan = scheduleFaults(world, scenario.faults);
+  const faults = scheduleFaults(world, scenario.faults, begun);
   options.steer?.(world);
   const billing = observe(world, current, needs, options);
   const schedulesIn = recordScheduledRuns(scenario, world);
@@ -466,7 +463,7 @@ function observe(world: World, current: () => Scenario, needs: Needs, { historie
 /** What the run provides for recording the operations of clients. */
 interface Recording {
   readonly needs: ReturnType<typeof needsOf>;
-  readonly faultySince: FaultPlan['activeSince'] | undefined;
+  readonly begun: BegunFaults | undefined;
   readonly deletes: readonly WatchedDeletes[];
 }
 
@@ -474,7 +471,7 @@ function addClientGroups(
   world: World,
   scenario: Scenario,
   options: SimulateOptions,
-  { needs, faultySince, deletes }: Recording,
+  { needs, begun, deletes }: Recording,
 ) {
   const positions = { next: 0 };
   let sessions = 0;
@@ -485,7 +482,7 @@ function addClientGroups(
     const { digest } = world.kernel;
     const isExcerpt = group.history && options.histories === 'needed' && !needsHistory(scenario, group);
     world.recorder.operations(name, {
-      faultySince,
+      faults: begun,
       outages: group.history && !options.hasOneWindow ? byClass : undefined,
     });
     const excerpt = isExcerpt

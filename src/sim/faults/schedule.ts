@@ -51,19 +51,45 @@ export interface FaultPlan {
   extend(faults: readonly Fault[]): void;
   /** Ends all faults now that have a duration. */
   endAll(): void;
+}
+
+/** The faults that have begun. `activeSince` removes those that have ended, and keeps their latest end. */
+export class BegunFaults {
+  readonly all = objectList<Planned>();
+  private lastEnd = Number.NEGATIVE_INFINITY;
+
   /** Whether any fault was in effect at some time from `from` until now. */
-  activeSince(from: Instant): boolean;
+  activeSince(from: Instant): boolean {
+    return (this.all.length > 0 && this.isAnyActiveSince(from)) || this.lastEnd >= from;
+  }
+
+  private isAnyActiveSince(from: Instant): boolean {
+    const { all } = this;
+    for (let i = all.length - 1; i >= 0; i--) {
+      const { active, endedAt } = all[i]!;
+      if (active!.period !== undefined) {
+        const period = active!.period();
+        if (period !== undefined && (period.to ?? Infinity) >= from) return true;
+      } else if (endedAt === undefined) return true;
+      else {
+        this.lastEnd = Math.max(this.lastEnd, endedAt);
+        all.splice(i, 1);
+      }
+    }
+    return false;
+  }
 }
 
 /** Schedules all faults of the plan, and adds the administrator node that sends the requests of `request` faults. */
-export function scheduleFaults(world: World, faults: readonly Fault[]): FaultPlan {
+export function scheduleFaults(
+  world: World,
+  faults: readonly Fault[],
+  { all: begun } = new BegunFaults(),
+): FaultPlan {
   const { kernel } = world;
   const admin = createAdministrator(world);
   /** The occurrences of each entry of the file. Events name both, so they do not depend on the number of repetitions. */
   const entries: { readonly occurrences: Planned[]; post?: Kernel['post'] }[] = [];
-  /** The faults that have begun. `activeSince` removes those that have ended, and keeps their latest end. */
-  const begun = objectList<Planned>();
-  let lastEnd = Number.NEGATIVE_INFINITY;
   const plannedAt = (i: number, k: number) => entries[i]!.occurrences[k]!;
   const end = kernel.handler((i, k) => {
     const planned = plannedAt(i, k);
@@ -120,20 +146,6 @@ export function scheduleFaults(world: World, faults: readonly Fault[]): FaultPla
     },
     records: (runEnd, all = faults) =>
       mapped(placesOf(all), ([i, k]) => recordOf(world, plannedAt(i, k), runEnd)),
-    activeSince(from) {
-      for (let i = begun.length - 1; i >= 0; i--) {
-        const { active, endedAt } = begun[i]!;
-        if (active!.period !== undefined) {
-          const period = active!.period();
-          if (period !== undefined && (period.to ?? Infinity) >= from) return true;
-        } else if (endedAt === undefined) return true;
-        else {
-          lastEnd = Math.max(lastEnd, endedAt);
-          begun.splice(i, 1);
-        }
-      }
-      return lastEnd >= from;
-    },
   };
 }
 

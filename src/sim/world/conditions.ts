@@ -18,7 +18,7 @@ export type DiskEvent = (typeof DISK_EVENTS)[number];
 export class Conditions {
   /** The kind of each active fault. */
   private readonly active = objectList<string>();
-  private last: Condition | undefined = undefined;
+  private last = never('', '');
   private readonly groups = new Map<string, Condition[]>();
 
   /** Registers conditions with a count of 0, so that conditions that are never reached can be reported. */
@@ -32,7 +32,7 @@ export class Conditions {
   /** A condition was reached in the group. */
   reached(group: string, condition: string, times = 1): void {
     const { last } = this;
-    const found = last?.condition === condition && last.group === group ? last : this.find(group, condition);
+    const found = last.condition === condition && last.group === group ? last : this.find(group, condition);
     this.last = found;
     found.times += times;
     if (this.active.length > 0) this.noteFaults(found);

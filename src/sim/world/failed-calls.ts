@@ -3,7 +3,7 @@
 import { cellAt } from '../../analysis/record/grid.js';
 import type { Timeline } from '../../analysis/record/track.js';
 import type { FailedCalls } from '../../analysis/run-record.js';
-import { sumOf } from '../../kernel/collect.js';
+import { objectList, sumOf } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
 
 type Kind = Omit<FailedCalls, 'count'>;
@@ -13,7 +13,7 @@ const KINDS_MAX = 1000;
 
 export class FailedCallCounts {
   /** `counts` is indexed by the cell in which a call was sent, because a run may be asked about an earlier period. */
-  private readonly kinds: (Kind & { readonly counts: number[] })[] = [];
+  private readonly kinds: (Kind & { readonly counts: number[] })[] = objectList();
   /** The cell of the last call. Calls fail in about the order in which they were sent. */
   private cell = 0;
 

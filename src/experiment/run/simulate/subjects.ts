@@ -8,7 +8,7 @@ import { imbalanceOf, isImbalanced, isUnevenlyLoaded } from '../../../analysis/m
 import { measuredPeriod, type Period } from '../../../analysis/record/grid.js';
 import { KeyTallyRecorder } from '../../../analysis/record/key-tally.js';
 import type { ValueListener } from '../../../analysis/record/measure.js';
-import { isAborted, isFailure, OK, type OperationListener } from '../../../analysis/record/operations.js';
+import { isAborted, isFailure, type OperationListener } from '../../../analysis/record/operations.js';
 import { resolutionOf, SliceRecorder, Slices } from '../../../analysis/record/slices.js';
 import type { Track } from '../../../analysis/record/track.js';
 import type { VisitListener } from '../../../analysis/record/visits.js';
@@ -128,13 +128,7 @@ export class BoundedSubjects {
       );
     const addTrack = (subject?: Bound | Measured) => {
       const track = new SliceRecorder(recorder, { create, merge: (into, from) => into.merge(from) });
-      if (subject)
-        listen(
-          this.world,
-          subject,
-          (at, value, count) => track.add(at, value, count),
-          (at) => track.at(at).dropMaximum(at),
-        );
+      if (subject) listen(this.world, subject, (at, value, count) => track.add(at, value, count), track);
       sliced.tracks.push(track);
       return track;
     };
@@ -245,13 +239,13 @@ const VALUES_OF_SUCCESS: Readonly<Record<string, number>> = {
 /**
  * Passes each value of a bound's subject to `add`: a time, or 1 or 0 for a share. It follows the definitions in `metrics/metrics.ts`.
  *
- * @param timedOut for a maximum, receives the start of each operation whose latency is unknown
+ * @param slices the track to which `add` writes, if any. A maximum is dropped there when an operation's latency is unknown.
  */
 export function listen(
   { recorder, measures, kernel }: World,
   bound: Bound | Measured,
   add: ValueListener,
-  timedOut?: (at: Instant) => void,
+  slices?: SliceRecorder,
 ): void {
   if (bound.kind === 'measured') {
     measures.seriesOf(bound.group, bound.measure)?.listeners.push(add);
@@ -273,14 +267,8 @@ export function listen(
       add(dueAt, Number(hasFailed === (kind === 'errors')), 1, key);
     else if (kind === 'degraded') add(dueAt, Number(outcome === 'degraded'), 1, key);
     else add(dueAt, hasFailed ? Infinity : kernel.now - dueAt, 1, key);
-    if (kind === 'max' && ending.isTimeout) timedOut?.(dueAt);
+    if (kind === 'max' && ending.isTimeout) slices?.at(dueAt).dropMaximum(dueAt);
   };
-  const valueOfSuccess = VALUES_OF_SUCCESS[kind];
-  /** Does the same in fewer steps, for a bound on all operations. */
-  const ofAnyOperation: OperationListener = (operation, ending, isDuringFaults) =>
-    ending === OK
-      ? add(operation.dueAt, valueOfSuccess ?? kernel.now - operation.dueAt, 1, operation.key)
-      : ofOperation(operation, ending, isDuringFaults);
   const isOfAll = wanted === undefined && during === 'always' && kind !== 'throughput';
   const ofVisit: VisitListener = ({ class: own, arrivedAt, served, delayed }, fate) => {
     if (wanted !== undefined && own !== wanted && fate !== 'refused') return;
@@ -293,6 +281,10 @@ export function listen(
     else if (kind === 'throughput') add(kernel.now, 1, 1, undefined);
     else add(arrivedAt, kernel.now - arrivedAt - (station!.statistic === 'wait' ? served : 0), 1, undefined);
   };
-  if (station === undefined) recorder.clients.get(of)?.listeners.push(isOfAll ? ofAnyOperation : ofOperation);
-  else recorder.listenersOf({ group: of, name: station.resource, kind: 'units' }).visits.push(ofVisit);
+  const operations = recorder.clients.get(of);
+  if (station !== undefined)
+    recorder.listenersOf({ group: of, name: station.resource, kind: 'units' }).visits.push(ofVisit);
+  else if (slices !== undefined && isOfAll)
+    operations?.series.push({ track: slices, ofSuccess: VALUES_OF_SUCCESS[kind], ofOthers: ofOperation });
+  else operations?.listeners.push(ofOperation);
 }
