@@ -17,7 +17,12 @@ const SLIPS = {
   'a queue admits one request too many': ['station', 'beyond < this.queue', 'beyond <= this.queue'],
   'waiting jobs are busy': ['level', 'cell.busy += present - waiting', 'cell.busy += present'],
   'a level that lasts for no time is a maximum': ['level', 'else if (time > 0)', 'else'],
-  'a timeout is 1 ns late': ['direct', 'request.dueAt + timeout', 'request.dueAt + timeout + 1'],
+  'a timeout is 1 ns late': ['direct', 'request.sentAt + timeout', 'request.sentAt + timeout + 1'],
+  'the wait for a pool counts towards the timeout': [
+    'direct',
+    'request.sentAt + timeout',
+    'request.dueAt + timeout',
+  ],
   'a fallback of a direct call is not counted': ['route', "flow.count(dueAt, 'fallbacks');", ''],
   'a refused request has not arrived': ['server', 'tier.world.work.arrived(', 'Boolean('],
   'a crash resets no direct call': ['route', 'request.outcome === null', 'false'],

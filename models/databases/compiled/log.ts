@@ -7,7 +7,14 @@
  */
 
 import type { Instant, Json, NodeId } from '../../../src/model/index.js';
-import { Action, type Packet, type Server, type Station } from '../../../src/sim/compiled/index.js';
+import {
+  Action,
+  objectList,
+  type Packet,
+  put,
+  type Server,
+  type Station,
+} from '../../../src/sim/compiled/index.js';
 import { SYNC_TIMEOUT } from '../../kit/group-commit.js';
 import { BATCH_MAX } from '../../kit/leader-follower/sending.js';
 import { LagMeter } from '../../kit/replay.js';
@@ -24,16 +31,22 @@ const isWrite = (index: number): boolean => index > 1;
 /** Entries are dropped in batches of at least this size. */
 const FREED_MIN = 64;
 
+/** The value of a key at each node, in the order of the members. */
+type Row = Json[];
+
 export class Log {
+  readonly rows = new Map<Json, Row>();
+  private readonly emptyRow: Row;
   readonly lag: LagMeter;
   readonly replicas: Replica[] = [];
   /** The entries after `freed`. */
-  private entries: Write[] = [];
+  private entries: { readonly write: Write; readonly row: Row }[] = [];
   private freed = 1;
   private primary: Primary | undefined = undefined;
 
   constructor(members: readonly NodeId[], onLag: (lag: number) => void) {
     this.lag = new LagMeter(members, onLag);
+    this.emptyRow = members.map(() => null);
   }
 
   /** Starts a node. */
@@ -44,11 +57,12 @@ export class Log {
     return this.primary;
   }
 
-  append(entry: Write): void {
-    this.entries.push(entry);
+  append(write: Write): void {
+    const { rows } = this;
+    this.entries.push({ write, row: rows.get(write.key) ?? put(rows, write.key, this.emptyRow.slice()) });
   }
 
-  at(index: number): Write {
+  at(index: number): Log['entries'][number] {
     return this.entries[index - this.freed - 1]!;
   }
 
@@ -66,7 +80,8 @@ export class Log {
 /** The log and the rows of one node. */
 abstract class Member implements Storage {
   writes: Writes | undefined = undefined;
-  private readonly rows = new Map<Json, Json>();
+  /** Its place among the members. */
+  private readonly place: number;
   leader: NodeId | undefined = undefined;
   last = 0;
   durable = 0;
@@ -80,6 +95,7 @@ abstract class Member implements Storage {
     readonly log: Log,
   ) {
     this.ctx = server.node.ctx;
+    this.place = server.id - this.ctx.members[0]!;
   }
 
   get servesReads(): boolean {
@@ -87,7 +103,7 @@ abstract class Member implements Storage {
   }
 
   read(key: Json): Json {
-    return this.rows.get(key) ?? null;
+    return this.log.rows.get(key)?.[this.place] ?? null;
   }
 
   /** One sync at a time covers all entries so far. */
@@ -111,11 +127,11 @@ abstract class Member implements Storage {
   /** Applies the next entry, and returns it if it is a write. */
   protected applyNext(): Write | undefined {
     if (!isWrite(++this.applied)) return undefined;
-    const entry = this.log.at(this.applied);
-    this.rows.set(entry.key, entry.value);
+    const { write, row } = this.log.at(this.applied);
+    row[this.place] = write.value;
     if (this.server.tier.world.storedValues !== undefined)
-      this.ctx.version(entry.key, entry.value, [this.applied]);
-    return entry;
+      this.ctx.version(write.key, write.value, [this.applied]);
+    return write;
   }
 }
 
@@ -126,6 +142,8 @@ interface Peer {
   match: number;
   isProbing: boolean;
   heardAt: Instant;
+  /** The messages to it that are not in use. */
+  readonly unused: Append[];
 }
 
 class Primary extends Member {
@@ -140,7 +158,9 @@ class Primary extends Member {
   constructor(server: Server, log: Log) {
     super(server, log);
     const { ctx } = this;
-    this.peers = ctx.members.slice(1).map((id) => ({ id, next: 1, match: 0, isProbing: false, heardAt: -0 }));
+    this.peers = ctx.members
+      .slice(1)
+      .map((id) => ({ id, next: 1, match: 0, isProbing: false, heardAt: -0, unused: objectList() }));
     this.params = protocolParams(ctx.params, ctx.members.length);
     const { replication, acks } = this.params;
     this.acks = Math.min(
@@ -212,11 +232,18 @@ class Primary extends Member {
     const previous = peer.next - 1;
     const count = Math.max(0, Math.min(BATCH_MAX, this.durable - previous));
     if (!peer.isProbing) peer.next += count;
-    this.server.tier.carry(
-      this.server.id,
-      peer.id,
-      new Append(this, peer, previous, previous + count, isBeat),
-    );
+    this.server.tier.carry(this.server.id, peer.id, this.appendFor(peer, previous, previous + count, isBeat));
+  }
+
+  appendFor(peer: Peer, previous: number, last: number, isBeat: boolean): Append {
+    const append = peer.unused.pop() ?? new Append(this, peer);
+    append.isReply = false;
+    append.previous = previous;
+    append.last = last;
+    append.index = this.applied;
+    append.round = this.round;
+    append.isBeat = isBeat;
+    return append;
   }
 
   acknowledged({ peer, previous, last, index }: Append): void {
@@ -262,7 +289,7 @@ class Replica extends Member {
 
   protected synced(): void {
     this.replayUpTo(this.durable);
-    this.acknowledge(new Append(this.latest!.primary, this.latest!.peer, 0, 0, false));
+    this.acknowledge(this.latest!.primary.appendFor(this.latest!.peer, 0, 0, false));
   }
 
   private acknowledge(append: Append): void {
@@ -291,27 +318,27 @@ class Replica extends Member {
 
 /** The entries after `previous` up to `last`. It returns as the reply, in which `last` is the end of the replica's log. */
 class Append implements Packet {
+  readonly arrival = new Action(this.arrive.bind(this), true);
   isReply = false;
+  previous = 0;
+  last = 0;
   /** The last committed entry. In the reply, it is the last one on the replica's disk. */
-  index: number;
-  round: number;
+  index = 0;
+  round = 0;
+  isBeat = false;
 
   constructor(
     readonly primary: Primary,
     readonly peer: Peer,
-    readonly previous: number,
-    public last: number,
-    private readonly isBeat: boolean,
-  ) {
-    this.index = primary.applied;
-    this.round = primary.round;
-  }
+  ) {}
 
-  run(): void {
+  private arrive(): void {
     const { primary, peer } = this;
     primary.server.tier.world.network.delivered++;
-    if (this.isReply) primary.acknowledged(this);
-    else primary.log.replicas[peer.id - primary.server.id - 1]!.receive(this);
+    if (this.isReply) {
+      primary.acknowledged(this);
+      peer.unused.push(this);
+    } else primary.log.replicas[peer.id - primary.server.id - 1]!.receive(this);
   }
 
   /** For the diagram of a report. It has the positions of the entries, and not their contents. */

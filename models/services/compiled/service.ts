@@ -2,15 +2,14 @@
 
 import {
   type Behaviour,
-  type Jobs,
   type Lowering,
   type Op,
   type OperationSteps,
   Program,
   type Request,
+  type RunsSteps,
   type Server,
   type Station,
-  Task,
 } from '../../../src/sim/compiled/index.js';
 import type { ScheduleMessage } from '../../kit/schedule.js';
 import { NO_THREAD, serviceResources } from '../../kit/service.js';
@@ -47,10 +46,10 @@ function orderedIn(params: Parameters<typeof serviceResources>[0]): string[] {
   return threads.discipline === 'fifo' && threads.overload === undefined ? [] : ['threads'];
 }
 
-class Service implements Behaviour {
+class Service implements Behaviour, RunsSteps {
   private readonly threads: Station;
   private readonly ordered: OrderedStation | undefined;
-  private readonly program: Program;
+  readonly program: Program;
 
   constructor(
     private readonly server: Server,
@@ -68,10 +67,6 @@ class Service implements Behaviour {
     if (this.ordered !== undefined) this.ordered.hold(request, this.reject.bind(this, request));
     else if (this.threads.refuses()) this.server.later(0, this.reject.bind(this, request));
     else this.threads.hold(request)?.proceed(true);
-  }
-
-  createJob(jobs: Jobs, request: Request): Task {
-    return new Task(jobs, request, this.program);
   }
 
   started(): void {

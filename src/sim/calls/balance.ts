@@ -166,7 +166,7 @@ export const memberAfter = (members: readonly NodeId[], member: NodeId): NodeId 
   members[(positionOf(members, member) + 1) % members.length]!;
 
 /** The nodes of a whole group have consecutive ids, so most lists need no search. */
-function positionOf(members: readonly NodeId[], member: NodeId): number {
+export function positionOf(members: readonly NodeId[], member: NodeId): number {
   const offset = member - members[0]!;
   return offset >= 0 && members[offset] === member ? offset : members.indexOf(member);
 }

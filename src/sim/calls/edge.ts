@@ -78,6 +78,11 @@ export interface EdgePort {
   readonly poolFor: (policy: Policy) => Edge['transport'];
 }
 
+/** A call of the compiled tier that waits for a slot of a pool. It has no attempt, and no limit on its wait. */
+export interface Queued {
+  send(): void;
+}
+
 export class Edge {
   readonly caller: NodeId;
   readonly clock: Clock;
@@ -98,7 +103,7 @@ export class Edge {
   readonly pace: Pace | Throttle | undefined;
   /** Whether attempts must pass the gates in `calls.ts` before they start. */
   hasGates: boolean;
-  readonly pool: Pool<Attempt> | undefined;
+  readonly pool: Pool<Attempt | Queued> | undefined;
   readonly keyPools: KeyPools<Attempt> | undefined;
   /** Whether no breaker, budget, hedge, pace or pool applies, so that calls can skip all of them. */
   readonly isPlain: boolean;

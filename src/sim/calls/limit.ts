@@ -86,6 +86,14 @@ export class FixedPool<W> implements Pool<W> {
     private readonly choose?: Chooser,
   ) {}
 
+  get refuses(): boolean {
+    return this.taken === this.size && (this.waiting?.size ?? 0) >= this.queueLimit;
+  }
+
+  waiters(): Iterable<W> {
+    return this.waiting?.all() ?? [];
+  }
+
   enter(item: W): 'in' | 'waits' | 'refused' {
     const { meter } = this;
     meter.offered();

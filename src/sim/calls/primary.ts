@@ -11,7 +11,7 @@ import type { OperationKinds } from '../../model/operations.js';
 import type { Backoff, Balance, Policy, PrimaryBalance } from '../../model/policy.js';
 import { isReadOnlyTransaction } from '../../model/transaction.js';
 import { Pauses } from './backoff.js';
-import type { BalancePort, Balancer } from './balance.js';
+import { type BalancePort, type Balancer, positionOf } from './balance.js';
 import { createEjector } from './eject.js';
 import { tiersOf } from './locality.js';
 
@@ -77,7 +77,8 @@ function withReplicas(writes: Balancer, primary: () => NodeId, policy: Policy, p
   const ejector = createEjector(policy.eject, members, now);
   const afterRefusal = policy.reconnect.kind === 'none' ? AFTER_REFUSAL : policy.reconnect;
   const outages = new Map<NodeId, Outage>();
-  const respondedAt = new Map<NodeId, Instant>();
+  /** By the position of a member, plus 1. A redirect may lead to another node. */
+  const respondedAt = [-Infinity, ...members.map(() => -Infinity)];
   const tiers = tiersOf(policy.prefer, port);
   let turn = port.place;
 
@@ -103,7 +104,7 @@ function withReplicas(writes: Balancer, primary: () => NodeId, policy: Policy, p
     return undefined;
   };
   const responded = (member: NodeId): void => {
-    respondedAt.set(member, now());
+    respondedAt[positionOf(members, member) + 1] = now();
     if (outages.size > 0) outages.delete(member);
   };
   const skip = (member: NodeId, backoff: Backoff, sentAt: Instant): void => {
@@ -137,7 +138,7 @@ function withReplicas(writes: Balancer, primary: () => NodeId, policy: Policy, p
       }
       if (cause !== 'timeout') responded(member);
       // A single slow query does not mark the node as unresponsive if the node has answered other requests since.
-      else if ((respondedAt.get(member) ?? -1) <= sentAt) skip(member, AFTER_SILENCE, sentAt);
+      else if (respondedAt[positionOf(members, member) + 1]! <= sentAt) skip(member, AFTER_SILENCE, sentAt);
       return undefined;
     },
   };

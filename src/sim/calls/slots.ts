@@ -4,7 +4,7 @@
  * keys.
  */
 import type { Duration } from '../../kernel/time.js';
-import { type Attempt, add, type Edge, remove } from './edge.js';
+import { Attempt, add, type Edge, remove } from './edge.js';
 import { type Engine, noReply } from './engine.js';
 
 const keyOf = ({ operation }: Attempt) => operation.outgoing.request.key;
@@ -47,9 +47,10 @@ export function releaseSlots(engine: Engine, attempt: Attempt): void {
 
 export function leavePool(engine: Engine, edge: Edge): void {
   let next = edge.pool?.leave(true);
-  for (; next !== undefined && engine.isLate(next.operation); next = edge.pool?.leave(false))
+  for (; next instanceof Attempt && engine.isLate(next.operation); next = edge.pool?.leave(false))
     fail(engine, next, noneBecameFree(edge));
-  if (next !== undefined) engine.send(next);
+  if (next instanceof Attempt) engine.send(next);
+  else next?.send();
 }
 
 /** Ends an attempt that was never sent and is not queued for a connection. */

@@ -26,7 +26,7 @@ export class Call implements OutgoingRequest, RequestSpec {
     readonly op: Op,
     readonly value: Json,
     readonly tokens: Tokens | undefined,
-    private readonly identity: Request['identity'],
+    readonly identity: Request['identity'],
     { key, sequence } = caller.source,
   ) {
     this.source = caller.source;

@@ -7,10 +7,12 @@
 
 import type { FlowRecorder } from '../../analysis/record/flow.js';
 import { objectList, put } from '../../kernel/collect.js';
-import { type Duration, END_OF_TIME } from '../../kernel/time.js';
+import { type Duration, END_OF_TIME, type Instant } from '../../kernel/time.js';
 import type { NodeId } from '../../model/message.js';
-import type { Attempt } from '../calls/edge.js';
+import type { Attempt, Edge, Queued } from '../calls/edge.js';
+import type { FixedPool } from '../calls/limit.js';
 import type { Armed, Timeouts } from '../calls/timeouts.js';
+import type { Call } from './call.js';
 import { Action, type Loop } from './loop.js';
 import { Ring } from './queues.js';
 import { RECENT, type Request, type Sender, UNLISTED } from './request.js';
@@ -23,6 +25,21 @@ export interface DirectSender extends Sender {
   line: Line | undefined;
   promote(request: Request): Attempt;
   expire(request: Request): void;
+  sendQueued(queued: QueuedCall): void;
+  promoteQueued(queued: QueuedCall): void;
+}
+
+/** A direct call that waits for a slot of its pool. */
+export class QueuedCall implements Queued {
+  constructor(
+    readonly route: DirectSender,
+    readonly call: Call,
+    readonly dueAt: Instant,
+  ) {}
+
+  send(): void {
+    this.route.sendQueued(this);
+  }
 }
 
 const routeOf = ({ sender }: Request) => sender as DirectSender;
@@ -63,6 +80,8 @@ export interface Line {
 
 export class DirectCalls {
   private recent = objectList<Request>();
+  /** The edges at which a call has waited for a slot. */
+  readonly queuedAt = new Set<Edge>();
   private readonly lines = new Map<Duration, Line>();
   /** The calls that have been promoted while they had a timeout event, by its `seq`. */
   private readonly promoted = new Map<number, Armed>();
@@ -83,7 +102,7 @@ export class DirectCalls {
     for (const request of takeOpen(recent)) {
       const route = routeOf(request);
       const { timeout } = route;
-      const at = request.dueAt + timeout;
+      const at = request.sentAt + timeout;
       sweepOthersBefore(request.id);
       if (at <= loop.now) this.expire(request);
       else if (at > END_OF_TIME) promote(request);
@@ -128,6 +147,8 @@ export class DirectCalls {
   /** Promotes the calls from and to a node that has crashed. */
   crashed(node: NodeId): void {
     this.visit((request) => (request.from === node || request.server.id === node) && promote(request));
+    for (const each of this.queued(node)) each.route.promoteQueued(each);
+    for (const edge of this.queuedAt) if (edge.caller === node) this.queuedAt.delete(edge);
     // The requests at that node are never used again, and no sweep removes them if no call has a timeout.
     for (const request of this.recent) if (!isDirect(request)) request.timeoutSeq = UNLISTED;
     this.recent = this.recent.filter(isDirect);
@@ -135,13 +156,21 @@ export class DirectCalls {
 
   recordUnfinished(): void {
     this.visit((request) => routeOf(request).flow.unfinished(request.dueAt));
+    for (const { route, dueAt } of this.queued()) route.flow.unfinished(dueAt);
   }
 
   /** The number of all direct calls, or of those of one node. */
   count(caller?: NodeId): number {
-    let count = 0;
+    let count = this.queued(caller).length;
     this.visit(({ from }) => from === (caller ?? from) && count++);
     return count;
+  }
+
+  private queued(caller?: NodeId): QueuedCall[] {
+    return [...this.queuedAt]
+      .filter((edge) => edge.caller === (caller ?? edge.caller))
+      .flatMap(({ pool }) => [...(pool as FixedPool<unknown>).waiters()])
+      .filter((each) => each instanceof QueuedCall);
   }
 
   private visit(each: (request: Request) => unknown): void {

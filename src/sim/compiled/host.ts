@@ -4,8 +4,10 @@ import { put } from '../../kernel/collect.js';
 import type { AnyModel, Request as RequestMessage } from '../../model/index.js';
 import type { Node } from '../world/node.js';
 import type { GroupUse, LoweredGroup, Lowering, Settings } from './lowering.js';
+import type { Request } from './request.js';
 import { Server } from './server.js';
 import { Station } from './station.js';
+import { Task } from './task.js';
 import type { Tier } from './tier.js';
 
 interface HostedGroup {
@@ -13,6 +15,8 @@ interface HostedGroup {
   readonly params: Settings;
   readonly price?: { readonly request?: unknown; readonly execution?: unknown } | undefined;
 }
+
+const newTask = (server: Server, request: Request) => new Task(server, request);
 
 export class Host {
   private readonly groups = new Map<string, LoweredGroup>();
@@ -43,7 +47,13 @@ export class Host {
       ...(after && { after: (_state, ctx) => after(serverOf(ctx)) }),
       init(durable, ctx, prepared) {
         while (tier.servers.length < tier.world.nodes.length) tier.servers.push(undefined);
-        tier.servers[ctx.self] ??= new Server(tier, tier.world.nodes[ctx.self]!, behaviourOf, isBilled);
+        tier.servers[ctx.self] ??= new Server(
+          tier,
+          tier.world.nodes[ctx.self]!,
+          behaviourOf,
+          newTask,
+          isBilled,
+        );
         serverOf(ctx).started();
         return init ? init(serverOf(ctx), durable, prepared) : model.init(durable, ctx, prepared);
       },

@@ -4,7 +4,7 @@
  * docs/contributing/compiled-tier.md follows a request through it.
  */
 
-export { withField } from '../../kernel/collect.js';
+export { objectList, put, withField } from '../../kernel/collect.js';
 export { isZero } from '../../language/distributions/index.js';
 export type { Response } from '../calls/outgoing.js';
 export type { OperationSteps } from '../steps/compile.js';
@@ -15,7 +15,7 @@ export { byIndex, itemAt, putAt } from './by-index.js';
 export { relayed } from './call.js';
 export { Courier } from './courier.js';
 export { promote } from './direct.js';
-export type { Chore, Job, Jobs } from './job.js';
+export type { Chore, Job } from './job.js';
 export { Action } from './loop.js';
 export { isEmpty, type LoweredGroup, type Lowering } from './lowering.js';
 export { Program } from './program.js';
@@ -33,4 +33,4 @@ export {
 export type { Behaviour, Server } from './server.js';
 export type { Station } from './station.js';
 export { Tally } from './tally.js';
-export { Task } from './task.js';
+export type { RunsSteps } from './task.js';

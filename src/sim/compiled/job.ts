@@ -14,14 +14,6 @@ interface Place {
   catchUp(job: Job): void;
 }
 
-/** What the jobs of a node are done for. */
-export interface Owner {
-  /** The job begins, or else its work is done. */
-  proceed?(job: Job, begins: boolean): void;
-  /** Replaces `proceed` by jobs of another class. */
-  createJob?(jobs: Jobs, request: Request): Job;
-}
-
 /** Work that belongs to no request in service, such as the replay of a log. */
 export interface Chore {
   readonly done: () => void;
@@ -29,7 +21,8 @@ export interface Chore {
   readonly tracedId?: number | undefined;
 }
 
-export class Job implements Event {
+/** All jobs are of the class `Task`, because V8 is slower where it meets objects of two classes. */
+export abstract class Job implements Event {
   /** While it waits at a station, `at` is the length of its work. An unused job leads to the `next` unused one. */
   at: number = -0;
   seq = 0;
@@ -81,10 +74,8 @@ export class Job implements Event {
     return chore.done;
   }
 
-  /** `Task` overrides this to run its instructions. */
-  proceed(begins: boolean): void {
-    this.jobs.owner.proceed!(this, begins);
-  }
+  /** The job begins, or else its work is done. */
+  abstract proceed(begins: boolean): void;
 
   /** Releases what it holds. The node then uses it again. */
   end(): void {
@@ -96,13 +87,13 @@ export class Job implements Event {
 }
 
 export class Jobs {
-  owner: Owner = {};
   free: Job | undefined = undefined;
   all = objectList<Job>();
 
   constructor(
     readonly node: Node,
     readonly world: World,
+    private readonly create: (request: Request) => Job,
   ) {}
 
   take(request: Request): Job {
@@ -120,6 +111,6 @@ export class Jobs {
   }
 
   private add(request: Request): Job {
-    return this.all[this.all.push(this.owner.createJob?.(this, request) ?? new Job(this, request)) - 1]!;
+    return this.all[this.all.push(this.create(request)) - 1]!;
   }
 }

@@ -7,6 +7,7 @@
  */
 
 import type { Gauge } from '../../analysis/record/gauge.js';
+import { callOfRun } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
 import type { StationPort } from '../world/resource/port.js';
 import type { Loop } from './loop.js';
@@ -79,7 +80,7 @@ export class Level {
   private beforeRise(): void {
     if (this.beyond + this.servers === this.peak) {
       this.peak++;
-      this.port.onNewJob();
+      callOfRun(this.port.onNewJob);
       if (!this.staysExact) this.epoch = -1;
     }
     this.advance();

@@ -37,7 +37,7 @@ export class Action implements Event {
 /** The wheel is fitted to the rate of the events after this many. */
 const EVENTS_PER_FITTING = 1000;
 /** A bucket of the wheel lasts for about this many events of all queues. */
-const EVENTS_PER_BUCKET = 1;
+const EVENTS_PER_BUCKET = 2;
 
 export class Loop extends Kernel {
   /** Changes when a cell of the record ends or is read. Until then, a writer may keep that cell. */

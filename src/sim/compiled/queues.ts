@@ -56,16 +56,13 @@ export class Ring<Item> {
     }
   }
 
-  /** Two copies in a row hold all entries in order, from the same head. */
+  /** The entries before the head move behind the others. */
   private grow(): void {
     const { numbers, items, head, size } = this;
-    this.numbers = new Float64Array(2 * numbers.length);
-    this.numbers.set(numbers);
-    this.numbers.set(numbers, numbers.length);
-    this.items = items
-      .concat(items)
-      .fill(undefined, 0, head)
-      .fill(undefined, head + size);
+    this.numbers = extended(new Float64Array(4 * size), numbers);
+    this.numbers.set(numbers.subarray(0, 2 * head), 2 * size);
+    this.items = new Array(2 * size);
+    for (let i = head; i < head + size; i++) this.items[i] = items[i & (size - 1)];
   }
 }
 

@@ -43,7 +43,6 @@ export const unknown = (why: string): Relayed => ({
 
 /** What crosses the network. */
 export interface Packet {
-  run(): void;
   /** The same as a message of the general engine. */
   message(): Message;
 }
@@ -84,6 +83,8 @@ export class Extras {
   /** Those of a direct call. It has a `call` if it is sent without the identity of that call. */
   call: OutgoingRequest | undefined = undefined;
   connection: Connection | undefined = undefined;
+  /** Set if the call has waited for a slot of its pool. */
+  sentAt: Instant | undefined = undefined;
 }
 
 export const UNLISTED = -1;
@@ -137,6 +138,10 @@ export class Request implements Packet, Event {
 
   get kind(): 'request' {
     return 'request';
+  }
+
+  get sentAt(): Instant {
+    return this.extras?.sentAt ?? this.dueAt;
   }
 
   get from(): NodeId {

@@ -18,7 +18,7 @@ import { type ConnectionPool, FREE } from '../calls/connection/pool.js';
 import { Attempt, type Edge, Operation } from '../calls/edge.js';
 import { noReply, reasonOf, TIMEOUT } from '../calls/engine.js';
 import { substituted } from '../calls/fallback.js';
-import { type Identity, joinTokens } from '../calls/identity.js';
+import { type Identity, joinTokens, type Tokens } from '../calls/identity.js';
 import { FixedPool } from '../calls/limit.js';
 import type { Response } from '../calls/outgoing.js';
 import { requestOf } from '../calls/request.js';
@@ -26,7 +26,7 @@ import { leavePool } from '../calls/slots.js';
 import { BACKLOG_MAX } from '../world/guards.js';
 import type { Node } from '../world/node.js';
 import { Call, ended, parentOf, passResponse } from './call.js';
-import type { DirectSender, Line } from './direct.js';
+import { type DirectSender, type Line, QueuedCall } from './direct.js';
 import { type Caller, DEGRADED, KNOWN_NULL, OK, type Op, type Request, UNLISTED } from './request.js';
 import type { Endpoint, Tier } from './tier.js';
 
@@ -55,6 +55,8 @@ export class Route implements DirectSender {
   private readonly isDirectWithoutGates: boolean;
   /** Set if the policy is just a pool whose connections cost nothing. A call that finds a free slot is direct. */
   private readonly pool: FixedPool<unknown> | undefined;
+  /** Whether a call is also direct if it must wait for a slot. Nothing but a slot or a crash may end that wait. */
+  private readonly mayQueue: boolean;
   /** Whether the first failure ends a call, at most with the value of a fallback. */
   private readonly givesUpAtOnce: boolean;
   private readonly policy: Policy;
@@ -100,6 +102,7 @@ export class Route implements DirectSender {
       !isFixed ||
       (!this.only && (balancer.sent ?? balancer.prefer ?? balancer.ended) !== undefined);
     this.pool = isOpen && isFree && !hasOthers && pool instanceof FixedPool ? pool : undefined;
+    this.mayQueue = isFixed && policy.limit.kind === 'pool' && policy.limit.queueTimeout === Infinity;
     this.givesUpAtOnce =
       this.isAlwaysDirect &&
       (balancer.failed ?? balancer.ended) === undefined &&
@@ -118,9 +121,9 @@ export class Route implements DirectSender {
    * @param identity that of the call, if `source` has one
    */
   call(caller: Caller, source: Request, value: Json, identity: Identity | undefined): void {
-    const { tier, op } = this;
+    const { tier, op, pool } = this;
     const { calls } = tier;
-    const { ledger, timeouts } = calls;
+    const { ledger } = calls;
     const tokens = source.tokens === undefined ? source.seen : joinTokens(source.tokens, source.seen);
     if (
       (this.isAlwaysDirect === false || source.extras !== undefined || source.depth >= DEPTH_MAX) &&
@@ -129,8 +132,32 @@ export class Route implements DirectSender {
       calls.call(this.edge, new Call(this, caller, op, value, tokens, identity), ended, this.given);
       return;
     }
+
+    // The record.
+    const cell = this.epoch === tier.loop.epoch ? this.cell! : this.openCell();
+    cell.due++;
+    cell.attempts++;
+    if (++ledger.began - ledger.completed > BACKLOG_MAX)
+      calls.port.guard(ledger.inProgress, 'calls in progress');
+
+    if (pool !== undefined && pool.taken === pool.size)
+      this.queue(new Call(this, caller, op, value, tokens, identity));
+    else this.send(caller, source, value, tokens, identity, undefined);
+  }
+
+  private send(
+    caller: Caller,
+    source: Request,
+    value: Json,
+    tokens: Tokens | undefined,
+    identity: Identity | undefined,
+    queued: QueuedCall | undefined,
+  ): void {
+    const { tier } = this;
+    const { calls } = tier;
+    const { timeouts } = calls;
     const { now } = tier.loop;
-    const request = tier.take(this, this.only ?? this.pick(source), op);
+    const request = tier.take(this, this.only ?? this.pick(source), this.op);
     request.id = calls.nextId++;
     request.key = source.key;
     request.value = value;
@@ -141,17 +168,12 @@ export class Route implements DirectSender {
     request.dueAt = now;
 
     // The record, and the list that finds timeouts.
-    const cell = this.epoch === tier.loop.epoch ? this.cell! : this.openCell();
-    cell.due++;
-    cell.attempts++;
-    cell.sent++;
-    if (++ledger.began - ledger.completed > BACKLOG_MAX)
-      calls.port.guard(ledger.inProgress, 'calls in progress');
+    this.cell!.sent++;
     if (request.timeoutSeq === UNLISTED) tier.direct.add(request);
     if (now + this.timeout < timeouts.earliest) timeouts.wakeAt(now + this.timeout);
 
     if (identity !== undefined) this.identify(request, identity, source);
-    if (this.isWatched === true) this.sent(request);
+    if (this.isWatched === true) this.sent(request, queued);
     if (this.isChecked === true || tier.tryTransmit(request) === false)
       tier.transmit(this.from, request.server.id, request);
   }
@@ -197,7 +219,11 @@ export class Route implements DirectSender {
     const { pool } = this;
     return (
       !this.edge.hasGates &&
-      (pool === undefined ? this.isDirectWithoutGates : pool.taken < pool.size) &&
+      (pool === undefined
+        ? this.isDirectWithoutGates
+        : this.mayQueue
+          ? !pool.refuses
+          : pool.taken < pool.size) &&
       depth < DEPTH_MAX &&
       (extras === undefined ||
         (depth < 0
@@ -223,21 +249,39 @@ export class Route implements DirectSender {
     request.identifyAs(requestOf(this.edge, call, request.id, this.policy, undefined));
   }
 
-  private sent(request: Request): void {
+  private queue(call: Call): void {
+    this.tier.direct.queuedAt.add(this.edge);
+    this.pool!.enter(new QueuedCall(this, call, this.tier.loop.now));
+  }
+
+  /** The call has got the slot of another one. The source of a client has meanwhile stood for other operations. */
+  sendQueued(queued: QueuedCall): void {
+    const { caller, source, key, sequence, value, tokens, identity } = queued.call;
+    source.key = key;
+    source.sequence = sequence;
+    if (this.epoch !== this.tier.loop.epoch) this.openCell();
+    this.send(caller, source, value, tokens, identity, queued);
+  }
+
+  private sent(request: Request, queued: QueuedCall | undefined): void {
     const { transport } = this.edge;
     this.edge.balancer.sent?.(request.server.id);
-    this.pool?.enter(request);
+    if (queued === undefined) this.pool?.enter(request);
+    else {
+      request.withExtras().sentAt = request.dueAt;
+      request.dueAt = queued.dueAt;
+    }
     if (transport === undefined) return;
     const connection = (transport as ConnectionPool).borrow(request.server.id);
     if (connection === undefined) transport.acquire(this.promote(request));
     else request.withExtras().connection = connection;
   }
 
-  private succeeded({ server, dueAt, extras }: Request): void {
+  private succeeded({ server, sentAt, extras }: Request): void {
     const { tier } = this;
     const { balancer } = this.edge;
     balancer.prefer?.(server.id);
-    balancer.ended?.(server.id, tier.loop.now - dueAt, tier.loop.now);
+    balancer.ended?.(server.id, tier.loop.now - sentAt, tier.loop.now);
     extras?.connection?.pool.giveBack(extras.connection);
     if (this.pool !== undefined) leavePool(tier.calls, this.edge);
   }
@@ -291,7 +335,7 @@ export class Route implements DirectSender {
   }
 
   promote(request: Request): Attempt {
-    const { dueAt, extras } = request;
+    const { dueAt, sentAt, extras } = request;
     const outgoing = extras?.call ?? this.callOf(request, request.identity);
     const operation = new Operation(this.edge, this.policy, outgoing, Infinity, ended, dueAt, this.flow);
     const attempt = new Attempt(operation, 0);
@@ -299,8 +343,8 @@ export class Route implements DirectSender {
     operation.last = attempt;
     operation.lastTarget = attempt.to = request.server.id;
     attempt.id = request.id;
-    attempt.sentAt = dueAt;
-    attempt.endsAt = dueAt + this.timeout;
+    attempt.sentAt = sentAt;
+    attempt.endsAt = sentAt + this.timeout;
     attempt.isAtCallee = request.outcome === null;
     if (request.timeoutSeq >= 0) this.tier.direct.passTimeout(request, attempt);
     if (extras !== undefined) {
@@ -312,6 +356,12 @@ export class Route implements DirectSender {
     request.sender = this.tier.engineAt(this.from);
     request.caller = undefined;
     return attempt;
+  }
+
+  /** Its caller is about to crash, and the call engine then ends it. */
+  promoteQueued({ call, dueAt }: QueuedCall): void {
+    const operation = new Operation(this.edge, this.policy, call, Infinity, ended, dueAt, this.flow);
+    this.tier.calls.ledger.paused.add(operation);
   }
 
   private callOf(request: Request, identity: Identity | undefined): Call {

@@ -12,14 +12,16 @@ import type { Reporter } from '../world/measures.js';
 import type { Node } from '../world/node.js';
 import { type ByIndex, byIndex, itemAt, putAt } from './by-index.js';
 import { promote } from './direct.js';
-import { Jobs, type Owner } from './job.js';
+import { type Job, Jobs } from './job.js';
 import type { Caller, Op, Outcome, Request } from './request.js';
 import { Route } from './route.js';
 import { Station } from './station.js';
 import type { Endpoint, Tier } from './tier.js';
 
 /** What a model does at one node. It lasts for the whole run; the state that a crash clears is `node.state`. */
-export interface Behaviour extends Owner {
+export interface Behaviour {
+  /** A job begins, or else its work is done. A behaviour that `RunsSteps` (see `task.ts`) has no such method. */
+  proceed?(job: Job, begins: boolean): void;
   /** The node has started, for the first time or again. */
   started?(): void;
   receive(request: Request): void;
@@ -65,15 +67,15 @@ export class Server implements Endpoint {
     readonly tier: Tier,
     readonly node: Node,
     lower: (server: Server) => Behaviour,
+    createJob: (server: Server, request: Request) => Job,
     private readonly isBilled: boolean,
   ) {
     this.id = node.id;
     this.firstMember = node.group.members[0]!;
     this.lastMember = node.group.members.at(-1)!;
     this.gauge = tier.world.work.gaugeOf(node);
-    this.jobs = new Jobs(node, tier.world);
+    this.jobs = new Jobs(node, tier.world, (request) => createJob(this, request));
     this.behaviour = lower(this);
-    this.jobs.owner = this.behaviour;
     for (const station of node.stations ?? []) if (station instanceof Station) station.jobs = this.jobs;
   }
 

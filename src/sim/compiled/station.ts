@@ -7,7 +7,7 @@
 import { makeRoom } from '../../analysis/record/durations.js';
 import type { Gauge } from '../../analysis/record/gauge.js';
 import type { VisitCell } from '../../analysis/record/time-series.js';
-import type { Visit, VisitRecorder } from '../../analysis/record/visits.js';
+import { addWait, type Visit, type VisitRecorder } from '../../analysis/record/visits.js';
 import { objectList } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Duration, Instant } from '../../kernel/time.js';
@@ -151,7 +151,6 @@ export class Station implements OpenStation {
     // The record: the usual visit goes into the current cell.
     if (
       this.epoch === loop.epoch &&
-      job.waited === undefined &&
       job.chore === undefined &&
       job.request.op === this.lastOp &&
       job.arrivedAt >= loop.epochStart
@@ -159,6 +158,7 @@ export class Station implements OpenStation {
       const visits = this.visitCell!;
       if (visits.size === visits.batch.length) makeRoom(visits);
       visits.batch[visits.size++] = loop.now - job.arrivedAt;
+      if (job.waited !== undefined) addWait(visits, job.waited);
     } else this.recordVisit(job);
 
     if (this.spans !== undefined) this.spans.left(job);

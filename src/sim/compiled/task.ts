@@ -1,4 +1,4 @@
-/** Runs the instructions of one request, or of one of its parallel branches. It equals `steps/execution.ts`. */
+/** What a job does. At a service, it runs the instructions of one request or of one parallel branch, and equals `steps/execution.ts`. */
 
 import { put } from '../../kernel/collect.js';
 import { drawFrom, hashOf, mix } from '../../kernel/hash.js';
@@ -9,10 +9,15 @@ import { type Identity, stepOf } from '../calls/identity.js';
 import type { Response } from '../calls/outgoing.js';
 import { LATE } from '../steps/execution.js';
 import { resultOf } from '../world/processes.js';
-import { Job, type Jobs } from './job.js';
+import { Job } from './job.js';
 import type { Entry, Instruction, Program } from './program.js';
 import { type Caller, DEGRADED, KNOWN_NULL, OK, type Op, type Request } from './request.js';
 import type { Server } from './server.js';
+
+/** The behaviour of a node whose tasks run a program. */
+export interface RunsSteps {
+  readonly program: Program;
+}
 
 /** A success without a value. */
 const MISSING: Relayed = { ...OK };
@@ -49,6 +54,8 @@ class Counts {
 
 export class Task extends Job implements Caller {
   private readonly server: Server;
+  /** Only a service has one. */
+  private readonly program: Program | undefined;
   /** The instruction after the one that is running or waiting. */
   private resumeAt: Instruction | undefined = undefined;
   /** That of its last request. */
@@ -65,21 +72,22 @@ export class Task extends Job implements Caller {
   private hasChanged = false;
   private counts: Counts | undefined = undefined;
 
-  constructor(
-    jobs: Jobs,
-    request: Request,
-    private readonly program: Program,
-  ) {
-    super(jobs, request);
-    this.server = program.server;
+  constructor(server: Server, request: Request) {
+    super(server.jobs, request);
+    this.server = server;
+    this.program = (server.behaviour as Partial<RunsSteps>).program;
   }
 
   /** Runs instructions until one of them waits. A request that has just got its thread begins with the first one. */
-  override proceed(begins: boolean): void {
-    const { request } = this;
+  proceed(begins: boolean): void {
+    const { request, program } = this;
+    if (program === undefined) {
+      this.server.behaviour.proceed!(this, begins);
+      return;
+    }
     let step = this.resumeAt;
     if (begins === true && this.fork === undefined) {
-      if (this.entry?.requested !== request.op) this.entry = this.program.entryOf(request.op);
+      if (this.entry?.requested !== request.op) this.entry = program.entryOf(request.op);
       step = this.entry.first;
     }
     for (; step !== undefined; step = this.resumeAt) {
@@ -189,7 +197,7 @@ export class Task extends Job implements Caller {
     const route =
       step.route !== undefined && step.route.op.index === op.index
         ? step.route
-        : this.program.routeOf(step, op);
+        : this.program!.routeOf(step, op);
     const own = request.identity;
     route.call(
       this,

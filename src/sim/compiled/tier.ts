@@ -5,7 +5,7 @@
  * general engine for that hop, so pauses, partitions and retransmissions exist only there.
  */
 
-import { objectList, put } from '../../kernel/collect.js';
+import { interned, objectList, put } from '../../kernel/collect.js';
 import type { Duration } from '../../kernel/time.js';
 import type { Message, NodeId, Request as RequestMessage } from '../../model/index.js';
 import { CONNECT } from '../../model/index.js';
@@ -20,7 +20,7 @@ import type { Trace } from '../world/trace.js';
 import type { World } from '../world/world.js';
 import { byIndex, itemAt, putAt } from './by-index.js';
 import { DirectCalls, promote } from './direct.js';
-import { Action, type Loop } from './loop.js';
+import type { Action, Loop } from './loop.js';
 import { type Extras, type Op, type Packet, Request, type Sender } from './request.js';
 
 /** What the tier needs of a compiled node; see `server.ts`. */
@@ -95,8 +95,8 @@ export class Tier implements Carrier {
       this.ops.get(name) ??
       put(this.ops, name, {
         index: this.ops.size,
-        name,
-        kind: kinds.kindOf(name),
+        name: interned(name),
+        kind: interned(kinds.kindOf(name)),
         isRead: kinds.isRead(name),
         jobClass: byOperation ? name : undefined,
       })
@@ -249,8 +249,8 @@ export class Tier implements Carrier {
   }
 
   /** Sends a message of a model's own protocol, on a link that no fault affects. */
-  carry(from: NodeId, to: NodeId, packet: Packet): void {
-    this.loop.after(this.latencyOf(from, to, packet), new Action(() => packet.run(), true));
+  carry(from: NodeId, to: NodeId, packet: Packet & { readonly arrival: Action }): void {
+    this.loop.after(this.latencyOf(from, to, packet), packet.arrival);
   }
 
   /** Records that a packet is sent. */

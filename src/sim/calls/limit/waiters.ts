@@ -28,6 +28,10 @@ export class Waiters<W> {
     return this.items.size;
   }
 
+  all(): Iterable<W> {
+    return this.items;
+  }
+
   add(item: W): void {
     this.items.add(item);
     if (this.choose !== undefined) this.candidates.push(item);
