@@ -24,6 +24,21 @@ test.each(['sticky', 'round-robin'])('a client with the balance %s times out ali
   );
 });
 
+test.each(['crash: api', 'crash: db', 'pause: api'])(
+  'calls that wait for a pool end alike after %s',
+  (fault) => {
+    const text = `
+duration: 1s
+warmUp: 0s
+nodes:
+  api: { model: service, params: { operations: [ call db ] }, calls: { db: { limit: pool(2), timeout: 30ms } } }
+  db: { model: service, params: { operations: [ wait exponential(10ms) ] } }
+clients: { users: { target: api, arrivals: poisson(300/s), timeout: 400ms } }
+faults: [ { at: 500ms, ${fault}, for: 100ms } ]`;
+    expect(compareEngines(scenarioOf(text), '1')).toMatchObject(EQUAL);
+  },
+);
+
 test('work that ends on the border of a cell is recorded alike', () => {
   const text = `
 duration: 1s
