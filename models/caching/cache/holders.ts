@@ -52,35 +52,58 @@ const numberAsKey = (key: number, salt: number) => ({
 });
 
 function createHolders(group: Group): Holders {
-  const {
-    members,
-    params: { partitioner, replicas },
-  } = group;
-  if (members.length === 1 || partitioner === 'none') return () => members;
-  const singles = members.map((id) => [id]);
-  const isJump = partitioner === 'rendezvous' && members.length > SCORED_MAX;
-  // Jump hashing ignores the addresses, so it gets one with each key.
-  const prefix = isJump ? group.address(members[0]!) : '';
-  const salt = isJump ? hashOf(prefix).low : 0;
-  const layout = layoutOf(
-    isJump ? 'jump' : partitioner,
-    members.map((id) => member(group.address(id))),
-  );
-  const placer = partitionerOf(layout);
-  const placesOf = createReplicas(placer, replicas);
-  const keys = new Array<Json>(RECENT).fill(Number.NaN);
-  const holders = new Array<readonly NodeId[]>(RECENT).fill(members);
-  return (key) => {
+  const { members, params } = group;
+  if (members.length === 1 || params.partitioner === 'none') return () => members;
+  const shards = new Shards(group, params.partitioner);
+  return shards.holdersOf.bind(shards);
+}
+
+class Shards {
+  private readonly members: readonly NodeId[];
+  private readonly singles: readonly (readonly NodeId[])[];
+  private readonly prefix: string;
+  /** Set if numbers are hashed by `numberAsKey`. */
+  private readonly salt: number | undefined;
+  private readonly layout: ReturnType<typeof layoutOf>;
+  private readonly placer: ReturnType<typeof partitionerOf>;
+  /** Set if a key has several holders. */
+  private readonly placesOf: ReturnType<typeof createReplicas> | undefined;
+  private readonly keys = new Array<Json>(RECENT).fill(Number.NaN);
+  private readonly holders: (readonly NodeId[])[];
+
+  constructor(group: Group, partitioner: Parameters<typeof layoutOf>[0]) {
+    const { members, params } = group;
+    const isJump = partitioner === 'rendezvous' && members.length > SCORED_MAX;
+    this.members = members;
+    this.singles = members.map((id) => [id]);
+    // Jump hashing ignores the addresses, so it gets one with each key.
+    this.prefix = isJump ? group.address(members[0]!) : '';
+    this.salt = isJump ? hashOf(this.prefix).low : partitioner === 'rendezvous' ? 0 : undefined;
+    this.layout = layoutOf(
+      isJump ? 'jump' : partitioner,
+      members.map((id) => member(group.address(id))),
+    );
+    this.placer = partitionerOf(this.layout);
+    this.placesOf = params.replicas === 1 ? undefined : createReplicas(this.placer, params.replicas);
+    this.holders = new Array<readonly NodeId[]>(RECENT).fill(members);
+  }
+
+  holdersOf(key: Json): readonly NodeId[] {
     const slot = typeof key === 'number' ? key & (RECENT - 1) : 0;
-    if (keys[slot] !== key) {
-      const hashed =
-        partitioner === 'rendezvous' && typeof key === 'number'
-          ? numberAsKey(key, salt)
-          : keyOf(prefix + String(key), layout.settings.hash);
-      keys[slot] = key;
-      holders[slot] =
-        replicas === 1 ? singles[placer.owner(hashed)]! : placesOf(hashed).map((place) => members[place]!);
+    if (this.keys[slot] !== key) {
+      this.keys[slot] = key;
+      this.holders[slot] = this.find(key);
     }
-    return holders[slot]!;
-  };
+    return this.holders[slot]!;
+  }
+
+  private find(key: Json): readonly NodeId[] {
+    const { salt, placesOf } = this;
+    const hashed =
+      salt !== undefined && typeof key === 'number'
+        ? numberAsKey(key, salt)
+        : keyOf(this.prefix + String(key), this.layout.settings.hash);
+    if (placesOf === undefined) return this.singles[this.placer.owner(hashed)]!;
+    return placesOf(hashed).map((place) => this.members[place]!);
+  }
 }

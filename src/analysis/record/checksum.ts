@@ -10,21 +10,23 @@ import { ALL_TIME } from './grid.js';
 import type { Durations, FlowCell, VisitCell } from './time-series.js';
 import type { Track } from './track.js';
 
-export const flowChecksum = (name: string, flow: Track<FlowCell>): number =>
-  checksumOf(name, [flow], (cell) => [
-    wrappedSum(cell),
-    cell.due,
-    cell.attempts,
-    cell.sent,
-    cell.completed,
-    cell.failed,
-    cell.failedAttempts,
-    cell.degraded,
-  ]);
+const ofFlow = (cell: FlowCell) => [
+  wrappedSum(cell),
+  cell.due,
+  cell.attempts,
+  cell.sent,
+  cell.completed,
+  cell.failed,
+  cell.failedAttempts,
+  cell.degraded,
+];
+const ofVisits = (cell: VisitCell) => [wrappedSum(cell), durationCount(cell), cell.delayed, cell.unserved];
+
+export const flowChecksum = (name: string, flow: Track<FlowCell>): number => checksumOf(name, [flow], ofFlow);
 
 /** The job classes are added up, because the expectations decide whether a station has any. */
 export const visitChecksum = (name: string, classes: readonly Track<VisitCell>[]): number =>
-  checksumOf(name, classes, (cell) => [wrappedSum(cell), durationCount(cell), cell.delayed, cell.unserved]);
+  checksumOf(name, classes, ofVisits);
 
 /** A series without observations has the checksum 0, as if it did not exist. */
 export function totalsChecksum(name: string, totals: readonly number[]): number {
@@ -40,9 +42,13 @@ function checksumOf<Cell>(
   tracks: readonly Track<Cell>[],
   integersIn: (cell: Cell) => number[],
 ): number {
-  const rows = tracks.flatMap((track) => track.in(ALL_TIME).map(integersIn));
-  const totalOf = (_: number, i: number) => rows.reduce((total, row) => (total + row[i]!) | 0, 0);
-  return totalsChecksum(name, rows[0]?.map(totalOf) ?? []);
+  const totals: number[] = [];
+  for (const track of tracks)
+    for (const cell of track.in(ALL_TIME)) {
+      const row = integersIn(cell);
+      for (let i = 0; i < row.length; i++) totals[i] = ((totals[i] ?? 0) + row[i]!) | 0;
+    }
+  return totalsChecksum(name, totals);
 }
 
 /** The whole sum can exceed 2^53, and its rounding would then depend on the cells. */

@@ -5,7 +5,6 @@
  * are therefore both exact sums of cells, and the number of cells does not depend on the duration.
  */
 
-import { numbersFrom } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { windowStep } from '../metrics/windows.js';
 
@@ -84,8 +83,12 @@ export function narrowed(grid: Grid, times: Pick<Grid, 'warmUp' | 'duration'>): 
 }
 
 /** The windows from the start of the run until `end`. */
-export const windowsIn = ({ step, duration }: Grid, end = duration): Period[] =>
-  numbersFrom(0, Math.ceil(end / step)).map((i) => ({ from: i * step, to: Math.min(end, (i + 1) * step) }));
+export function windowsIn({ step, duration }: Grid, end = duration): Period[] {
+  const windows: Period[] = [];
+  for (let i = 0; i < Math.ceil(end / step); i++)
+    windows.push({ from: i * step, to: Math.min(end, (i + 1) * step) });
+  return windows;
+}
 
 /** The smallest period of whole cells that contains this one. */
 export const widened = (grid: Pick<Grid, 'borders' | 'duration'>, { from, to }: Period): Period => ({

@@ -159,11 +159,15 @@ export class OperationRecorder {
   /** Returns the number of operations in progress that were due by an instant, and calls `ended` as each one ends. */
   awaitOperations(until: Instant, ended: () => void): number {
     this.awaited = { until, ended };
-    return this.inProgress().filter(({ dueAt }) => dueAt <= until).length;
+    return this.inProgress(until).length;
   }
 
-  inProgress(): OpenOperation[] {
-    return this.all.filter(({ part }) => part !== undefined);
+  inProgress(dueBy = Infinity): OpenOperation[] {
+    const { all } = this;
+    const open = objectList<OpenOperation>();
+    for (let i = 0; i < all.length; i++)
+      if (all[i]!.part !== undefined && all[i]!.dueAt <= dueBy) open.push(all[i]!);
+    return open;
   }
 
   /**
@@ -171,7 +175,8 @@ export class OperationRecorder {
    * their best possible outcome instead: a bound that is missed even so is missed by the system, and not because of the guard.
    */
   recordUnfinished(isAtGuard: boolean): void {
-    for (const operation of this.inProgress()) this.write(operation, isAtGuard ? ASSUMED : CUT_OFF);
+    const open = this.inProgress();
+    for (let i = 0; i < open.length; i++) this.write(open[i]!, isAtGuard ? ASSUMED : CUT_OFF);
   }
 
   flows(): FlowRecorder[] {

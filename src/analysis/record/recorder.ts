@@ -183,11 +183,7 @@ export class SeriesRecorder implements Timeline {
    */
   read(grid: Grid, faults: readonly RecordedEvent[] = []): TimeSeries {
     for (const allowance of this.allowances.values()) allowance.flush();
-    const memberOf = (gauge: Gauge) => ({
-      node: gauge.node,
-      capacity: gauge.capacity,
-      cells: gauge.settle().on(grid),
-    });
+    const memberOf = memberOn.bind(undefined, grid);
     const flows = [...[...this.clients.values()].flatMap((each) => each.flows()), ...this.flows.values()];
     const events = Array.from(this.events.values(), ({ kept, omitted: track }) => {
       const omitted = track?.total({ from: 0, to: grid.duration }).sum;
@@ -225,3 +221,9 @@ const withCells = <Identity, Cell>(track: Track<Cell> & { readonly identity: Ide
   Object.assign({ cells: track.on(grid) }, track.identity);
 
 const keyOf = ({ kind, group, name }: ResourceSpec): string => `${kind} ${group} ${name}`;
+
+const memberOn = (grid: Grid, gauge: Gauge) => ({
+  node: gauge.node,
+  capacity: gauge.capacity,
+  cells: gauge.settle().on(grid),
+});

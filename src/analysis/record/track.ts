@@ -28,6 +28,7 @@ export interface CellKind<Cell> {
 }
 
 const NONE: readonly never[] = [];
+const isDefined = <Cell>(cell: Cell | undefined) => cell !== undefined;
 
 export class Track<Cell> {
   private cells: (Cell | undefined)[] = [];
@@ -103,15 +104,19 @@ export class Track<Cell> {
   on({ borders }: Grid): Cells<Cell> {
     const own = this.timeline.borders;
     if (borders === own) return this.cells;
-    let next = 0;
-    return borders.map((from, i) => {
+    const folded: (Cell | undefined)[] = [];
+    for (let i = 0, next = 0; i < borders.length; i++) {
       const to = borders[i + 1] ?? Infinity;
       const first = next;
       while (next < this.cells.length && own[next]! < to) next++;
-      if (next === first + 1) return this.cells[first];
-      const cells = this.cells.slice(first, next).filter((cell) => cell !== undefined);
-      return cells.length > 1 ? merged(this.kind, cells, { from, to }) : cells[0];
-    });
+      folded.push(next === first + 1 ? this.cells[first] : this.fold(first, next, { from: borders[i]!, to }));
+    }
+    return folded;
+  }
+
+  private fold(first: number, end: number, period: Period): Cell | undefined {
+    const cells = this.cells.slice(first, end).filter(isDefined);
+    return cells.length > 1 ? merged(this.kind, cells, period) : cells[0];
   }
 
   /** Frees the cells that have ended before an instant. */
@@ -124,13 +129,14 @@ export class Track<Cell> {
   save(): () => void {
     this.shared = this.cells.slice();
     this.from = this.to = this.found.to = Number.NEGATIVE_INFINITY;
-    const saved = { ...this, cells: this.cells.slice() };
-    return () => {
-      this.found.to = Number.NEGATIVE_INFINITY;
-      // V8 recompiles the code that reads a field when that is first assigned.
-      for (const key in saved)
-        if (this[key as never] !== saved[key as never]) this[key as never] = saved[key as never];
-    };
+    return this.restore.bind(this, { ...this, cells: this.cells.slice() });
+  }
+
+  private restore(saved: object): void {
+    this.found.to = Number.NEGATIVE_INFINITY;
+    // V8 recompiles the code that reads a field when that is first assigned.
+    for (const key in saved)
+      if (this[key as never] !== saved[key as never]) this[key as never] = saved[key as never];
   }
 }
 

@@ -21,7 +21,7 @@ import { meteredPeriod } from './simulate/costs.js';
 import { WAIT_MAX } from './simulate/run-to-end.js';
 
 /** The bursts of load, including a rise after the first tenth of the measured period that stays. */
-export function risesOf(scenario: Scenario): Period[] {
+export const risesOf = cached((scenario: Scenario): readonly Period[] => {
   const { clients, warmUp, duration } = scenario;
   const reference = warmUp + Math.floor((duration - warmUp) / 10) - 1;
   return clients.flatMap((group) => {
@@ -32,7 +32,7 @@ export function risesOf(scenario: Scenario): Period[] {
       to: isInstant ? from : to,
     }));
   });
-}
+});
 
 /** The grid on which a run is read. In the time that an earlier run of the seed has recorded, phases are widened to its cells. */
 export function gridOf(

@@ -8,7 +8,7 @@
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import type { NodeId, RequestSpec } from '../../model/message.js';
 import type { OperationKinds } from '../../model/operations.js';
-import type { Backoff, Balance, Policy, PrimaryBalance } from '../../model/policy.js';
+import type { Backoff, Balance, Cause, Policy, PrimaryBalance } from '../../model/policy.js';
 import { isReadOnlyTransaction } from '../../model/transaction.js';
 import { Pauses } from './backoff.js';
 import { type BalancePort, type Balancer, positionOf } from './balance.js';
@@ -39,27 +39,38 @@ export const usesPrimary = (balance: Balance | undefined): balance is PrimaryBal
 const isRead = (request: RequestSpec, kinds: OperationKinds): boolean =>
   kinds.isRead(request.f) || isReadOnlyTransaction(request);
 
-export function primaryBalancer(balance: PrimaryBalance, policy: Policy, port: PrimaryPort): Balancer {
-  const { members, promotions, now, kinds } = port;
-  let known = 0;
-  let current = members[0]!;
-  const primary = (): NodeId => {
+export const primaryBalancer = (balance: PrimaryBalance, policy: Policy, port: PrimaryPort): Balancer =>
+  balance.kind === 'primary' ? new ToPrimary(balance, port) : new ToReplicas(balance, policy, port);
+
+class ToPrimary implements Balancer {
+  readonly isFinal = true;
+  /** The number of promotions that the caller knows, and the node of the last one. */
+  private known = 0;
+  private current: NodeId;
+
+  constructor(
+    private readonly balance: PrimaryBalance,
+    private readonly port: PrimaryPort,
+  ) {
+    this.current = port.members[0]!;
+  }
+
+  pick(): NodeId {
+    const { promotions, now } = this.port;
     // The first primary is part of the deployment, so callers know it without a delay.
     while (
-      known < promotions.length &&
-      (known === 0 || promotions[known]!.at + balance.failoverDelay <= now())
+      this.known < promotions.length &&
+      (this.known === 0 || promotions[this.known]!.at + this.balance.failoverDelay <= now())
     )
-      current = promotions[known++]!.node;
-    return current;
-  };
-  const toPrimary: Balancer = {
-    isFinal: true,
-    pick: primary,
-    // A primary that is busy redirects to itself. Until the first election has ended, writes wait for its result.
-    follows: (from, to, request, sentAt) =>
-      to === from || sentAt < (promotions[0]?.at ?? Infinity) || isRead(request, kinds),
-  };
-  return balance.kind === 'primary' ? toPrimary : withReplicas(toPrimary, primary, policy, port);
+      this.current = promotions[this.known++]!.node;
+    return this.current;
+  }
+
+  /** A primary that is busy redirects to itself. Until the first election has ended, writes wait for its result. */
+  follows(from: NodeId, to: NodeId | undefined, request: RequestSpec, sentAt: Instant): boolean {
+    const { promotions, kinds } = this.port;
+    return to === from || sentAt < (promotions[0]?.at ?? Infinity) || isRead(request, kinds);
+  }
 }
 
 /** A node that is skipped for reads until the time `until`. After that, one read per `pause` probes the node. */
@@ -72,74 +83,103 @@ interface Outage {
 }
 
 /** Sends reads to the healthy replicas in turn. Uses the primary if it is nearer than every healthy replica. */
-function withReplicas(writes: Balancer, primary: () => NodeId, policy: Policy, port: PrimaryPort): Balancer {
-  const { members, now, kinds } = port;
-  const ejector = createEjector(policy.eject, members, now);
-  const afterRefusal = policy.reconnect.kind === 'none' ? AFTER_REFUSAL : policy.reconnect;
-  const outages = new Map<NodeId, Outage>();
+class ToReplicas implements Balancer {
+  readonly isFinal = true;
+  private readonly writes: ToPrimary;
+  private readonly ejector: ReturnType<typeof createEjector>;
+  private readonly afterRefusal: Backoff;
+  private readonly outages = new Map<NodeId, Outage>();
   /** By the position of a member, plus 1. A redirect may lead to another node. */
-  const respondedAt = [-Infinity, ...members.map(() => -Infinity)];
-  const tiers = tiersOf(policy.prefer, port);
-  let turn = port.place;
+  private readonly respondedAt: Instant[];
+  private readonly tiers: ReturnType<typeof tiersOf>;
+  private turn: number;
 
-  /** Whether a read may go to the member. If the member has an outage, this read is its probe. */
-  const admits = (member: NodeId): boolean => {
-    if (ejector?.isOut(member)) return false;
-    const outage = outages.size === 0 ? undefined : outages.get(member);
-    if (outage === undefined) return true;
-    if (outage.until > now()) return false;
-    outage.until = now() + outage.pause;
-    return true;
-  };
-  const healthy = (except?: NodeId): NodeId | undefined => {
-    const writer = primary();
+  constructor(
+    balance: PrimaryBalance,
+    policy: Policy,
+    private readonly port: PrimaryPort,
+  ) {
+    this.writes = new ToPrimary(balance, port);
+    this.ejector = createEjector(policy.eject, port.members, port.now);
+    this.afterRefusal = policy.reconnect.kind === 'none' ? AFTER_REFUSAL : policy.reconnect;
+    this.respondedAt = [-Infinity, ...port.members.map(() => -Infinity)];
+    this.tiers = tiersOf(policy.prefer, port);
+    this.turn = port.place;
+  }
+
+  /** If all nodes seem to be down, reads try them in turn. */
+  pick(request: RequestSpec): NodeId {
+    const { members, kinds } = this.port;
+    if (!isRead(request, kinds)) return this.writes.pick();
+    return this.healthy(undefined) ?? members[this.turn++ % members.length]!;
+  }
+
+  next(last: NodeId, request: RequestSpec): NodeId {
+    return isRead(request, this.port.kinds) ? (this.healthy(last) ?? last) : this.writes.pick();
+  }
+
+  follows(from: NodeId, to: NodeId | undefined, request: RequestSpec, sentAt: Instant): boolean {
+    if (to !== undefined) this.responded(from);
+    return this.writes.follows(from, to, request, sentAt);
+  }
+
+  prefer(member: NodeId): void {
+    this.responded(member);
+    this.ejector?.ended(member, true);
+  }
+
+  failed(member: NodeId, cause: Cause, request: RequestSpec, sentAt: Instant): NodeId | undefined {
+    const { members, kinds } = this.port;
+    this.ejector?.ended(member, false);
+    if (cause === 'refused') {
+      this.skip(member, this.afterRefusal, sentAt);
+      return isRead(request, kinds) ? this.healthy(member) : undefined;
+    }
+    if (cause !== 'timeout') this.responded(member);
+    // A single slow query does not mark the node as unresponsive if the node has answered other requests since.
+    else if (this.respondedAt[positionOf(members, member) + 1]! <= sentAt)
+      this.skip(member, AFTER_SILENCE, sentAt);
+    return undefined;
+  }
+
+  private healthy(except: NodeId | undefined): NodeId | undefined {
+    const { tiers } = this;
+    const writer = this.writes.pick();
     for (let k = 0; k < tiers.length; k++) {
       const tier = tiers[k]!;
       for (let i = 0; i < tier.length; i++) {
-        const member = tier[turn++ % tier.length]!;
-        if (member !== writer && member !== except && admits(member)) return member;
+        const member = tier[this.turn++ % tier.length]!;
+        if (member !== writer && member !== except && this.admits(member)) return member;
       }
-      if (writer !== except && (tier === members || tier.includes(writer)) && admits(writer)) return writer;
+      if (writer !== except && (tier === this.port.members || tier.includes(writer)) && this.admits(writer))
+        return writer;
     }
     return undefined;
-  };
-  const responded = (member: NodeId): void => {
-    respondedAt[positionOf(members, member) + 1] = now();
-    if (outages.size > 0) outages.delete(member);
-  };
-  const skip = (member: NodeId, backoff: Backoff, sentAt: Instant): void => {
+  }
+
+  /** Whether a read may go to the member. If the member has an outage, this read is its probe. */
+  private admits(member: NodeId): boolean {
+    if (this.ejector?.isOut(member)) return false;
+    const outage = this.outages.size === 0 ? undefined : this.outages.get(member);
+    if (outage === undefined) return true;
+    const now = this.port.now();
+    if (outage.until > now) return false;
+    outage.until = now + outage.pause;
+    return true;
+  }
+
+  private responded(member: NodeId): void {
+    this.respondedAt[positionOf(this.port.members, member) + 1] = this.port.now();
+    if (this.outages.size > 0) this.outages.delete(member);
+  }
+
+  private skip(member: NodeId, backoff: Backoff, sentAt: Instant): void {
+    const { outages, port } = this;
     const outage = outages.get(member);
     // Failures of requests that were sent before the outage began do not lengthen the pause.
     if (outage !== undefined && sentAt < outage.since) return;
     const pauses = outage?.backoff === backoff ? outage.pauses : new Pauses(backoff, port);
     const pause = pauses.next();
-    outages.set(member, { backoff, pauses, pause, since: now(), until: now() + pause });
-  };
-
-  return {
-    isFinal: true,
-    // If all nodes seem to be down, reads try them in turn.
-    pick: (request) =>
-      isRead(request, kinds) ? (healthy() ?? members[turn++ % members.length]!) : primary(),
-    next: (last, request) => (isRead(request, kinds) ? (healthy(last) ?? last) : primary()),
-    follows(from, to, request, sentAt) {
-      if (to !== undefined) responded(from);
-      return writes.follows!(from, to, request, sentAt);
-    },
-    prefer(member) {
-      responded(member);
-      ejector?.ended(member, true);
-    },
-    failed(member, cause, request, sentAt) {
-      ejector?.ended(member, false);
-      if (cause === 'refused') {
-        skip(member, afterRefusal, sentAt);
-        return isRead(request, kinds) ? healthy(member) : undefined;
-      }
-      if (cause !== 'timeout') responded(member);
-      // A single slow query does not mark the node as unresponsive if the node has answered other requests since.
-      else if (respondedAt[positionOf(members, member) + 1]! <= sentAt) skip(member, AFTER_SILENCE, sentAt);
-      return undefined;
-    },
-  };
+    outages.set(member, { backoff, pauses, pause, since: port.now(), until: port.now() + pause });
+  }
 }

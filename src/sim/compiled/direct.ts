@@ -97,35 +97,42 @@ export class DirectCalls {
   }
 
   sweep(sweepOthersBefore: (id: number) => void): void {
-    const { loop, recent } = this;
+    const open = takeOpen(this.recent);
     this.recent = objectList();
-    for (const request of takeOpen(recent)) {
-      const route = routeOf(request);
-      const { timeout } = route;
-      const at = request.sentAt + timeout;
-      sweepOthersBefore(request.id);
-      if (at <= loop.now) this.expire(request);
-      else if (at > END_OF_TIME) promote(request);
-      else {
-        route.line ??= this.lines.get(timeout) ?? this.addLine(timeout);
-        const { events, first } = route.line;
-        request.timeoutSeq = loop.takeSeq();
-        events.push(at, request.timeoutSeq, request);
-        if (events.size === 1) loop.at(at, request.timeoutSeq, first);
-      }
+    for (let i = 0; i < open.length; i++) {
+      sweepOthersBefore(open[i]!.id);
+      this.arm(open[i]!);
+    }
+  }
+
+  /** Gives a call its timeout event, unless that is due now. */
+  private arm(request: Request): void {
+    const { loop } = this;
+    const route = routeOf(request);
+    const { timeout } = route;
+    const at = request.sentAt + timeout;
+    if (at <= loop.now) this.expire(request);
+    else if (at > END_OF_TIME) promote(request);
+    else {
+      route.line ??= this.lines.get(timeout) ?? this.addLine(timeout);
+      const { events, first } = route.line;
+      request.timeoutSeq = loop.takeSeq();
+      events.push(at, request.timeoutSeq, request);
+      if (events.size === 1) loop.at(at, request.timeoutSeq, first);
     }
   }
 
   private addLine(timeout: Duration): Line {
-    const line: Line = { events: new Ring(), first: new Action(() => this.runFirst(line)) };
+    const line = { events: new Ring<Request>(), first: undefined as unknown as Action };
+    line.first = new Action(this.runFirst.bind(this, line));
     return put(this.lines, timeout, line);
   }
 
   private runFirst({ events, first }: Line): void {
     const { promoted } = this;
-    const seq = events.second;
+    const seq = events.secondAt(0);
     const request = events.shift();
-    if (events.size > 0) this.loop.at(events.at, events.second, first);
+    if (events.size > 0) this.loop.at(events.at, events.secondAt(0), first);
     if (request.timeoutSeq === seq) this.expire(request);
     else if (promoted.size > 0 && promoted.has(seq)) {
       this.timeouts.due(promoted.get(seq)!);
@@ -146,7 +153,8 @@ export class DirectCalls {
 
   /** Promotes the calls from and to a node that has crashed. */
   crashed(node: NodeId): void {
-    this.visit((request) => (request.from === node || request.server.id === node) && promote(request));
+    for (const request of this.open())
+      if (request.from === node || request.server.id === node) promote(request);
     for (const each of this.queued(node)) each.route.promoteQueued(each);
     for (const edge of this.queuedAt) if (edge.caller === node) this.queuedAt.delete(edge);
     // The requests at that node are never used again, and no sweep removes them if no call has a timeout.
@@ -155,15 +163,15 @@ export class DirectCalls {
   }
 
   recordUnfinished(): void {
-    this.visit((request) => routeOf(request).flow.unfinished(request.dueAt));
+    const open = this.open();
+    for (let i = 0; i < open.length; i++) routeOf(open[i]!).flow.unfinished(open[i]!.dueAt);
     for (const { route, dueAt } of this.queued()) route.flow.unfinished(dueAt);
   }
 
   /** The number of all direct calls, or of those of one node. */
   count(caller?: NodeId): number {
-    let count = this.queued(caller).length;
-    this.visit(({ from }) => from === (caller ?? from) && count++);
-    return count;
+    const open = caller === undefined ? this.open() : this.open().filter(({ from }) => from === caller);
+    return open.length + this.queued(caller).length;
   }
 
   private queued(caller?: NodeId): QueuedCall[] {
@@ -173,11 +181,14 @@ export class DirectCalls {
       .filter((each) => each instanceof QueuedCall);
   }
 
-  private visit(each: (request: Request) => unknown): void {
+  /** The direct calls that have been sent. */
+  private open(): Request[] {
+    const { recent } = this;
+    const open = objectList<Request>();
     for (const { events } of this.lines.values())
-      events.forEach((request, _, seq) => {
-        if (request.timeoutSeq === seq) each(request);
-      });
-    for (const request of this.recent) if (isDirect(request)) each(request);
+      for (let i = 0; i < events.size; i++)
+        if (events.itemAt(i).timeoutSeq === events.secondAt(i)) open.push(events.itemAt(i));
+    for (let i = 0; i < recent.length; i++) if (isDirect(recent[i]!)) open.push(recent[i]!);
+    return open;
   }
 }

@@ -25,9 +25,14 @@ export class Ring<Item> {
   private numbers = new Float64Array(2 * FIRST_CAPACITY);
   private items = new Array<Item | undefined>(FIRST_CAPACITY).fill(undefined);
 
+  /** The item of an entry. The first one has the index 0. */
+  itemAt(index: number): Item {
+    return this.items[(this.head + index) & (this.items.length - 1)]!;
+  }
+
   /** It is a whole number, and V8 would otherwise store it as a double wherever it goes. */
-  get second(): number {
-    return Math.trunc(this.numbers[2 * this.head + 1]!);
+  secondAt(index: number): number {
+    return Math.trunc(this.numbers[2 * ((this.head + index) & (this.items.length - 1)) + 1]!);
   }
 
   push(at: Instant, second: number, item: Item): void {
@@ -46,14 +51,6 @@ export class Ring<Item> {
     this.head = (head + 1) & (items.length - 1);
     this.at = --this.size === 0 ? Infinity : this.numbers[2 * this.head]!;
     return item;
-  }
-
-  forEach(visit: (item: Item, at: Instant, second: number) => void): void {
-    const { items, numbers } = this;
-    for (let i = 0; i < this.size; i++) {
-      const place = (this.head + i) & (items.length - 1);
-      visit(items[place]!, numbers[2 * place]!, numbers[2 * place + 1]!);
-    }
   }
 
   /** The entries before the head move behind the others. */

@@ -13,6 +13,7 @@ import { MEASURE, MeasureRecorder, sampleIn } from '../../analysis/record/measur
 import { overdueIn } from '../../analysis/record/overdue.js';
 import { totalIn } from '../../analysis/record/query.js';
 import type { SeriesRecorder } from '../../analysis/record/recorder.js';
+import type { Cells, MeasureCell } from '../../analysis/record/time-series.js';
 import { type Clock, numbers } from '../../analysis/record/track.js';
 import type { MeasureRecord } from '../../analysis/run-record.js';
 import { put } from '../../kernel/collect.js';
@@ -250,12 +251,16 @@ function recordIn(
     unit,
     ...sampleIn(own, unit),
     ...(spec.isAmount && { isAmount: true }),
-    ...(spec.overTime && {
-      windows: windowsIn(grid).map((window) => totalIn(COUNT_AND_SUM, grid, [{ cells }], window)),
-    }),
+    ...(spec.overTime && { windows: totalsByWindow(grid, cells) }),
     ...(ages.length > 0 && { overdue: { ages, at: now } }),
     ...(theory !== undefined && { theory }),
   };
 }
 
 const COUNT_AND_SUM = numbers(() => ({ count: 0, sum: 0 }));
+
+function totalsByWindow(grid: Grid, cells: Cells<MeasureCell>) {
+  const totals = [];
+  for (const window of windowsIn(grid)) totals.push(totalIn(COUNT_AND_SUM, grid, [{ cells }], window));
+  return totals;
+}

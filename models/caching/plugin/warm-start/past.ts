@@ -3,8 +3,8 @@
  * share random numbers.
  */
 import { createStreams, drawFrom, hashOf, mix } from '../../../../src/plugin.js';
-import type { Behaviour, Past, Recalled } from '../../start.js';
-import { type History, sampleEntry } from './key.js';
+import type { Behaviour, Past, Place, Recalled } from '../../start.js';
+import { type History, type KeyLoad, type Lifetime, sampleEntry } from './key.js';
 import { pastUses, replaySpan } from './replay.js';
 import { firstAbove, type Steady, type SteadyStates } from './steady.js';
 import type { Usage } from './usage.js';
@@ -32,24 +32,45 @@ export function pastOf(
       return [space, { loads, stored, salt: mix(salt, hashOf(space)) }];
     }),
   );
-  const history = new KeyHistory(steady);
-  return {
-    replay: span > 0 ? { from: -span, uses } : undefined,
-    count: steady.count,
-    recall({ space, key }, now, count, onEvicted) {
-      const own = spaces.get(space);
-      const load = own?.loads[firstAbove(states.ends, key)];
-      if (load === undefined) return undefined;
-      const stored = own!.stored[key % own!.stored.length]!;
-      history.begin(mix(own!.salt, key), count, onEvicted);
-      if (!sampleEntry(load, stored, now + span, history)) return undefined;
-      history.value = stored.value;
-      history.storedAt -= span;
-      history.usedAt -= span;
-      history.expiresAt -= span;
-      return history;
-    },
-  };
+  return new SampledPast(steady, states.ends, spaces, span, span > 0 ? { from: -span, uses } : undefined);
+}
+
+interface Space {
+  readonly loads: readonly KeyLoad[];
+  readonly stored: readonly (Lifetime & { readonly value: unknown })[];
+  readonly salt: number;
+}
+
+class SampledPast implements Past {
+  readonly count: () => number;
+  private readonly history: KeyHistory;
+
+  /** @param span the time before the run that is replayed. The sample describes the instant at which that begins. */
+  constructor(
+    steady: Steady,
+    private readonly ends: readonly number[],
+    private readonly spaces: ReadonlyMap<string, Space>,
+    private readonly span: number,
+    readonly replay: Past['replay'],
+  ) {
+    this.count = steady.count;
+    this.history = new KeyHistory(steady);
+  }
+
+  recall({ space, key }: Place, now: number, count: number, onEvicted?: () => void): Recalled | undefined {
+    const { history, span } = this;
+    const own = this.spaces.get(space);
+    const load = own?.loads[firstAbove(this.ends, key)];
+    if (load === undefined) return undefined;
+    const stored = own!.stored[key % own!.stored.length]!;
+    history.begin(mix(own!.salt, key), count, onEvicted);
+    if (!sampleEntry(load, stored, now + span, history)) return undefined;
+    history.value = stored.value;
+    history.storedAt -= span;
+    history.usedAt -= span;
+    history.expiresAt -= span;
+    return history;
+  }
 }
 
 /** One object serves all keys of a node in turn. */

@@ -3,7 +3,7 @@
 import { MILLISECOND } from '../../../../src/kernel/time.js';
 import { Buckets } from '../buckets.js';
 import type { Settings, Store } from '../store.js';
-import { NONE, type Slot } from '../table.js';
+import { NONE, type Queue, type Slot } from '../table.js';
 import { definePolicy, type Eviction } from '../types.js';
 import { memoryOf, REDIS_EMPTY_BYTES } from './redis/memory.js';
 import { byExpiry, byFrequency, byIdleTime, type Ranking } from './redis/rankings.js';
@@ -21,7 +21,7 @@ const policy = <const Name extends string>(
     name,
     doc,
     needs: 'time',
-    create: (store, settings) => create(store, settings, among, rank?.(store)),
+    create: (store, settings): Eviction => new Redis(store, settings, among, rank?.(store)),
   });
 
 export const redis = [
@@ -35,52 +35,80 @@ export const redis = [
   policy('redis-noeviction', 'refuses new keys when it is full', 'none'),
 ] as const;
 
-function create(store: Store, { bytes, samples = 5 }: Settings, among: Among, ranking?: Ranking): Eviction {
-  const queue = store.table.queue();
-  const volatile = new Buckets(store);
-  const candidates = among === 'volatile' ? volatile : new Buckets(store);
-  const victim = ranking ? createPool(store, candidates, samples, ranking) : () => drawKey(store, candidates);
-  const cost = (size: number) => (bytes ? memoryOf(size) : size);
-  const limit = store.capacity - (bytes ? REDIS_EMPTY_BYTES : 0);
-  let used = 0;
+class Redis implements Eviction {
+  private readonly queue: Queue;
+  private readonly volatile: Buckets;
+  private readonly candidates: Buckets;
+  private readonly victim: () => Slot;
+  private readonly countsBytes: boolean;
+  private readonly limit: number;
+  private used = 0;
   /** Many caches never fill up, so the table of all keys is built for the first eviction. */
-  let hasAll = false;
+  private hasAll = false;
 
-  function addAll(): void {
-    hasAll = true;
-    for (let slot = queue.oldest; slot !== NONE; slot = store.table.newer(slot)) candidates.add(slot);
+  constructor(
+    private readonly store: Store,
+    { bytes = false, samples = 5 }: Settings,
+    private readonly among: Among,
+    private readonly ranking: Ranking | undefined,
+  ) {
+    this.queue = store.table.queue();
+    this.volatile = new Buckets(store);
+    const candidates = among === 'volatile' ? this.volatile : new Buckets(store);
+    this.candidates = candidates;
+    this.victim = ranking
+      ? createPool(store, candidates, samples, ranking)
+      : () => drawKey(store, candidates);
+    this.countsBytes = bytes;
+    this.limit = store.capacity - (bytes ? REDIS_EMPTY_BYTES : 0);
   }
 
-  function remove(slot: Slot): void {
-    used -= cost(store.table.size(slot));
-    candidates.delete(slot);
-    volatile.delete(slot);
+  hit(slot: Slot): void {
+    this.ranking?.hit?.(slot);
   }
 
-  return {
-    hit: (slot) => ranking?.hit?.(slot),
-    insert(key, size) {
-      const needed = cost(size);
-      while (used + needed > limit) {
-        if (among === 'all' && !hasAll) addAll();
-        if (needed > limit || candidates.count === 0) return NONE;
-        const slot = victim();
-        remove(slot);
-        store.evict(slot);
-      }
-      used += needed;
-      const slot = store.add(key, size, queue);
-      if (hasAll) candidates.add(slot);
-      ranking?.start?.(slot);
-      return slot;
-    },
-    written(slot) {
-      if (store.expiry.get(slot) === Infinity) volatile.delete(slot);
-      else volatile.add(slot);
-    },
-    remove,
-    maintain: (until) => expiryCycle(store, volatile, remove, until),
-  };
+  insert(key: number, size: number): Slot {
+    const needed = this.cost(size);
+    while (this.used + needed > this.limit) if (!this.evictFor(needed)) return NONE;
+    this.used += needed;
+    const slot = this.store.add(key, size, this.queue);
+    if (this.hasAll) this.candidates.add(slot);
+    this.ranking?.start?.(slot);
+    return slot;
+  }
+
+  written(slot: Slot): void {
+    if (this.store.expiry.get(slot) === Infinity) this.volatile.delete(slot);
+    else this.volatile.add(slot);
+  }
+
+  remove(slot: Slot): void {
+    this.used -= this.cost(this.store.table.size(slot));
+    this.candidates.delete(slot);
+    this.volatile.delete(slot);
+  }
+
+  maintain(until: number): number {
+    return expiryCycle(this.store, this.volatile, this, until);
+  }
+
+  private cost(size: number): number {
+    return this.countsBytes ? memoryOf(size) : size;
+  }
+
+  /** Evicts one key. Returns false if there is none, or if an entry of this size can never fit. */
+  private evictFor(needed: number): boolean {
+    const { store, candidates } = this;
+    if (this.among === 'all' && !this.hasAll) {
+      this.hasAll = true;
+      for (let slot = this.queue.oldest; slot !== NONE; slot = store.table.newer(slot)) candidates.add(slot);
+    }
+    if (needed > this.limit || candidates.count === 0) return false;
+    const slot = this.victim();
+    this.remove(slot);
+    store.evict(slot);
+    return true;
+  }
 }
 
 const PERIOD = 100 * MILLISECOND;
@@ -94,9 +122,9 @@ const KEYS_PER_CYCLE = 10_000;
 /**
  * Models active expiry in Redis. Ten times a second, it deletes expired keys in random samples until it finds few.
  *
- * Runs one cycle, and returns the time of the next. Calls `remove` before it deletes a key.
+ * Runs one cycle, and returns the time of the next.
  */
-function expiryCycle(store: Store, volatile: Buckets, remove: (slot: Slot) => void, until: number): number {
+function expiryCycle(store: Store, volatile: Buckets, policy: Redis, until: number): number {
   for (let budget = KEYS_PER_CYCLE; budget > 0; ) {
     const before = volatile.count;
     let seen = 0;
@@ -104,7 +132,7 @@ function expiryCycle(store: Store, volatile: Buckets, remove: (slot: Slot) => vo
       for (let slot = volatile.sweep(), older = NONE; slot !== NONE; slot = older, seen++) {
         older = volatile.older(slot);
         if (!store.expired(slot)) continue;
-        remove(slot);
+        policy.remove(slot);
         store.delete(slot, 'expired');
       }
     }

@@ -18,11 +18,24 @@ const LOG_FACTOR = 10;
 const DECAY = 60 * SECOND;
 
 /** Ranks keys by idle time. Keys used in the same second rank equally, so a busy cache evicts almost at random. */
-export function byIdleTime(store: Store): Ranking {
-  const usedAt = new Column();
-  const second = () => Math.floor(store.now / SECOND);
-  const touch = (slot: Slot) => usedAt.set(slot, second());
-  return { start: touch, hit: touch, score: (slot) => second() - usedAt.get(slot) };
+export const byIdleTime = (store: Store): Ranking => new IdleTimes(store);
+
+class IdleTimes implements Ranking {
+  private readonly usedAt = new Column();
+
+  constructor(private readonly store: Store) {}
+
+  start(slot: Slot): void {
+    this.hit(slot);
+  }
+
+  hit(slot: Slot): void {
+    this.usedAt.set(slot, Math.floor(this.store.now / SECOND));
+  }
+
+  score(slot: Slot): number {
+    return Math.floor(this.store.now / SECOND) - this.usedAt.get(slot);
+  }
 }
 
 /** Ranks keys by an access counter, which grows logarithmically with hits and drops by 1 every minute. */
