@@ -52,9 +52,9 @@ export class Waiting<T extends { readonly id: number }> {
   idsBetween(after: number, last: number): number[] {
     const ids: number[] = [];
     if (this.size === 0) return ids;
-    if (last - after > this.slots.length + this.size)
-      return this.all().flatMap(({ id }) => (id > after ? id : []));
-    for (let id = after + 1; id <= last; id++) if (this.find(id) !== undefined) ids.push(id);
+    if (last - after > this.slots.length + this.size) {
+      for (const { id } of this.all()) if (id > after) ids.push(id);
+    } else for (let id = after + 1; id <= last; id++) if (this.find(id) !== undefined) ids.push(id);
     return ids;
   }
 

@@ -5,7 +5,7 @@ import { simulateAndFollow } from '../../src/experiment/run/follow.js';
 import { models } from '../support/small-scenario.js';
 import { compareEngines, differenceAfterReadings } from './difference.js';
 import { assertShortcutsAgree } from './property.js';
-import { CACHED, scenarioOf, TIMING_OUT } from './shortcuts.js';
+import { BACKLOG, CACHED, scenarioOf, TIMING_OUT } from './shortcuts.js';
 
 const EQUAL = { engine: { name: 'compiled' }, difference: undefined };
 
@@ -38,6 +38,26 @@ faults: [ { at: 500ms, ${fault}, for: 100ms } ]`;
     expect(compareEngines(scenarioOf(text), '1')).toMatchObject(EQUAL);
   },
 );
+
+test.each<Record<string, string>>([
+  { faults: '[ { at: 400ms, slow: api, by: 3, for: 200ms } ]' },
+  { faults: '[ { at: 400ms, pause: api, for: 200ms } ]' },
+  { 'nodes.api.params.threads': '60' },
+])('a long queue for the cores is served and read alike with %o', (settings) => {
+  const scenarios = ['700ms', '1s'].map((duration) => scenarioOf(BACKLOG, { ...settings, duration }));
+  expect(differenceAfterReadings(scenarios, '1')).toBeUndefined();
+  expect(compareEngines(scenarios[1]!, '2', true)).toMatchObject(EQUAL);
+});
+
+test.each([
+  'p99(api.threads) < 1s',
+  'p99(api.cores) < 1s',
+  'p99(api.threads) < 1s in every 200ms',
+  'p99(api.cores) < 1s in every 200ms',
+])('the bound %s sees a long queue for the cores alike', (bound) => {
+  const scenario = scenarioOf(BACKLOG, { 'nodes.api.params.threads': '10000', expect: `[ ${bound} ]` });
+  expect(compareEngines(scenario, '1')).toMatchObject(EQUAL);
+});
 
 test('work that ends on the border of a cell is recorded alike', () => {
   const text = `

@@ -1,4 +1,7 @@
-/** Systems for the shortcuts that generated ones rarely take: a `Tally` that holds hits back, `Route.expire`, and `Loop.at` with a tie. */
+/**
+ * Systems for the shortcuts that generated ones rarely take: a `Tally` that holds hits back, `Route.expire`, `Loop.at` with a tie,
+ * and `Station.holdAndWait`.
+ */
 
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { parsed } from '../support/evaluated.js';
@@ -24,6 +27,21 @@ nodes: { api: { model: service, params: { operations: [ wait 20ms ] } } }
 clients:
   users: { target: api, arrivals: constant(1000/s), timeout: 10ms }
   others: { target: api, arrivals: constant(250/s), timeout: 1s }`;
+
+/** Requests wait in a long queue for the cores, at their first step and at a later one. The node crashes with such a queue. */
+export const BACKLOG = `
+duration: 1s
+warmUp: 0s
+nodes:
+  api:
+    model: service
+    params:
+      cores: 2
+      operations:
+        read: [ compute exponential(4ms), wait 3ms, compute 1ms ]
+        write: [ wait 1ms, compute 2ms ]
+clients: { users: { target: api, arrivals: poisson(900/s), operations: { read: 80%, write: 20% }, timeout: 150ms } }
+faults: [ { at: 400ms, crash: api, for: 50ms } ]`;
 
 export function scenarioOf(text: string, settings: Record<string, string> = {}): Scenario {
   const read = parsed(text, settings);

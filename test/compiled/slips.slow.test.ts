@@ -54,6 +54,12 @@ const SLIPS = {
 /** The systems of `shortcuts.ts` catch these. */
 const SLIPS_IN_SHORTCUTS = {
   'a timeout loses a tie with a later event': ['loop', 'this.wheel.hasEventAt(at) || ', ''],
+  'a crash misses the threads of requests without a job': [
+    'station',
+    'this.createJobs();\n    const h',
+    'const h',
+  ],
+  'a reading misses them': ['station', 'if (each.isMessage) served.push(each);', ';'],
   'a tally drops what it has held back': ['tally', 'this.record(this.count)', '{}'],
   'the timeout of a client is not a failed attempt': [
     'route',

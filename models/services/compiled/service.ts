@@ -18,6 +18,9 @@ import { OrderedStation } from './ordered.js';
 
 const QUEUE = ['discipline', 'keyWeights', 'priorities', 'lifoAfter', 'codelTarget', 'codelInterval', 'shed'];
 
+/** In a shorter queue for the cores, a request gets its job at once. This affects only speed and memory. */
+const LONG_QUEUE = 8;
+
 export const serviceLowering: Lowering = {
   model: service,
   params: () => ({
@@ -48,6 +51,7 @@ function orderedIn(params: Parameters<typeof serviceResources>[0]): string[] {
 
 class Service implements Behaviour, RunsSteps {
   private readonly threads: Station;
+  private readonly cores: Station;
   private readonly ordered: OrderedStation | undefined;
   readonly program: Program;
 
@@ -58,7 +62,8 @@ class Service implements Behaviour, RunsSteps {
   ) {
     this.threads = server.station('threads');
     this.ordered = ordered.length > 0 ? new OrderedStation(server, 'threads') : undefined;
-    const cores = ordered.includes('cores') ? new OrderedStation(server, 'cores') : server.station('cores');
+    this.cores = server.station('cores');
+    const cores = ordered.includes('cores') ? new OrderedStation(server, 'cores') : this.cores;
     this.program = new Program(server, 'operations', operations, cores);
   }
 
@@ -66,7 +71,16 @@ class Service implements Behaviour, RunsSteps {
     this.server.addTasks(1);
     if (this.ordered !== undefined) this.ordered.hold(request, this.reject.bind(this, request));
     else if (this.threads.refuses()) this.server.later(0, this.reject.bind(this, request));
-    else this.threads.hold(request)?.proceed(true);
+    else if (this.cores.queueLength() < LONG_QUEUE || !this.waitsWithoutJob(request))
+      this.threads.hold(request)?.proceed(true);
+  }
+
+  private waitsWithoutJob(request: Request): boolean {
+    if (request.extras !== undefined || !this.threads.isFreeAtFullSpeed) return false;
+    const step = this.program.entryOf(request.op).first;
+    if (step?.station !== this.cores) return false;
+    this.threads.holdAndWait(request, this.cores, step.draws === undefined ? step.time! : step.draws.take());
+    return true;
   }
 
   started(): void {

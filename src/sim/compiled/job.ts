@@ -77,6 +77,9 @@ export abstract class Job implements Event {
   /** The job begins, or else its work is done. */
   abstract proceed(begins: boolean): void;
 
+  /** It has begun without `proceed`, and waits for the work of its first step. */
+  abstract passFirstStep(): void;
+
   /** Releases what it holds. The node then uses it again. */
   end(): void {
     const { jobs, held } = this;

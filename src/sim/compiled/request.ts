@@ -122,6 +122,7 @@ export class Request implements Packet, Event {
   // The reply.
   /** `undefined` on the way to the server, and `null` while it is there. */
   outcome: Outcome | null | undefined = undefined;
+  /** Before the reply, it may be the length of its first work; see `Station.holdAndWait`. */
   result: Json = null;
   /** The tokens that it has gathered. */
   seen: Tokens | undefined = undefined;

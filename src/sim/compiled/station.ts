@@ -1,7 +1,8 @@
 /**
  * A resource of a compiled node: servers with a FIFO queue. It equals `world/resource/station.ts` with `plain.ts`.
  *
- * A station either does work, like cores, or is held, like the threads of a service. A request that waits to hold one has no job yet.
+ * A station either does work, like cores, or is held, like the threads of a service. A request that waits to hold one has no job yet,
+ * and neither has one that waits in a long queue for its first work.
  */
 
 import { makeRoom } from '../../analysis/record/durations.js';
@@ -50,9 +51,12 @@ export class Station implements OpenStation {
   private readonly visits: VisitRecorder[];
   /** Whether jobs are measured by their operation. */
   hasClasses: boolean;
-  /** The queue is a list of jobs that wait to work, or of requests that wait to hold a server. */
+  /** The queue is a list of jobs, and of requests that have none yet. */
   private first: Job | Request | undefined;
   private last: Job | Request | undefined;
+  /** The threads and the cores of a service know each other after the first {@link holdAndWait}. */
+  private threads: Station | undefined;
+  private cores: Station | undefined;
 
   constructor(port: StationPort, node: Node, name: string, _index: number, spec: Resource) {
     this.node = node;
@@ -61,7 +65,7 @@ export class Station implements OpenStation {
     this.spans = spec.isInternal
       ? undefined
       : port.spans && new TracedJobs(port.spans, node, port.spans.station(node, name, spec.servers));
-    this.first = this.last = this.awaited = undefined;
+    this.first = this.last = this.awaited = this.threads = this.cores = undefined;
     this.port = port;
     this.name = name;
     this.spec = spec;
@@ -98,6 +102,24 @@ export class Station implements OpenStation {
     return job;
   }
 
+  /** Whether {@link holdAndWait} may be used. */
+  get isFreeAtFullSpeed(): boolean {
+    return this.level.beyond < 0 && this.node.fullSpeed;
+  }
+
+  /**
+   * Like {@link hold}, followed by the first {@link work} of an untraced request at cores that are all busy. The job is created only
+   * when that work begins, which saves a sixth of the memory of an overload.
+   */
+  holdAndWait(request: Request, cores: Station, work: Duration): void {
+    this.cores = cores;
+    cores.threads = this;
+    this.level.enter();
+    cores.level.enter();
+    request.result = work;
+    cores.append(request);
+  }
+
   /** Records a rejection if the queue is full, and returns whether it is. */
   refuses(): boolean {
     if (this.level.beyond < this.queueLimit) return false;
@@ -121,11 +143,15 @@ export class Station implements OpenStation {
   }
 
   private wait(work: Duration, waiter: Job | Request): void {
+    this.append(waiter);
+    this.spans?.changed('waits', waiter, work);
+  }
+
+  private append(waiter: Job | Request): void {
     waiter.next = undefined;
     if (this.first === undefined) this.first = waiter;
     else this.last!.next = waiter;
     this.last = waiter;
-    this.spans?.changed('waits', waiter, work);
   }
 
   private begin(job: Job, work: Duration): void {
@@ -169,14 +195,35 @@ export class Station implements OpenStation {
     const { loop } = this;
     const waiter = this.first!;
     this.first = waiter.next as Job | Request | undefined;
-    if (waiter.isMessage) {
+    if (waiter.isMessage && this.threads === undefined) {
       const job = this.grant(waiter);
       job.waitedToHold = loop.now - waiter.at;
       loop.after(0, job);
     } else {
-      waiter.waited = loop.now - waiter.arrivedAt;
-      this.begin(waiter, waiter.at);
+      const job = waiter.isMessage ? this.jobFor(waiter) : waiter;
+      job.waited = loop.now - job.arrivedAt;
+      this.begin(job, job.at);
     }
+  }
+
+  /** The job that a request would have without {@link holdAndWait}. */
+  private jobFor(request: Request): Job {
+    const job = this.jobs.take(request);
+    job.held = this.threads;
+    job.waitedToHold = undefined;
+    job.arrivedAt = request.at;
+    job.at = request.result as Duration;
+    job.passFirstStep();
+    return job;
+  }
+
+  /** Gives a job to each request that has a thread and waits for a core. */
+  private createJobs(): void {
+    const cores = this.cores ?? this;
+    if (cores.threads === undefined) return;
+    const waiters = cores.waiters();
+    cores.first = undefined;
+    for (const each of waiters) cores.append(each.isMessage ? cores.jobFor(each) : each);
   }
 
   // ---- the record
@@ -254,6 +301,7 @@ export class Station implements OpenStation {
   }
 
   crash(): void {
+    this.createJobs();
     const holding = this.jobsInService().filter(({ held }) => held === this);
     for (const each of [
       ...this.waiters(),
@@ -289,9 +337,11 @@ export class Station implements OpenStation {
       return;
     }
     // The order decides how a large sum is rounded. The waiters are in order, and have arrived last.
-    const jobs = this.jobsInService();
-    const arrivals = new Float64Array(jobs.length);
-    for (let i = 0; i < arrivals.length; i++) arrivals[i] = this.arrivalOf(jobs[i]!);
+    const served: (Job | Request)[] = this.jobsInService();
+    for (let each = this.cores?.first; each !== undefined; each = each.next as typeof each)
+      if (each.isMessage) served.push(each);
+    const arrivals = new Float64Array(served.length);
+    for (let i = 0; i < arrivals.length; i++) arrivals[i] = this.arrivalOf(served[i]!);
     arrivals.sort();
     for (let i = 0; i < arrivals.length; i++) visits.unfinishedSince(arrivals[i]!);
     for (let each = this.first; each !== undefined; each = each.next as typeof each)
@@ -345,6 +395,7 @@ export class Station implements OpenStation {
   }
 
   private present(): (Job | Request)[] {
+    this.createJobs();
     return this.waiters().concat(this.jobsInService());
   }
 

@@ -107,6 +107,11 @@ export class Task extends Job implements Caller {
     this.finish();
   }
 
+  passFirstStep(): void {
+    this.entry = this.program!.entryOf(this.request.op);
+    this.resumeAt = this.entry.first!.next;
+  }
+
   /** A failure that the step does not test, or the deadline, ends the request. */
   private endsBefore({ testsResult }: Instruction): boolean {
     if (this.isOpen && !testsResult) return true;
