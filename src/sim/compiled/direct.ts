@@ -78,10 +78,16 @@ export interface Line {
   readonly first: Action;
 }
 
+/** The number of calls that {@link DirectCalls.prefetch} loads at a time. */
+const PREFETCH = 32;
+
 export class DirectCalls {
   private recent = objectList<Request>();
   /** The edges at which a call has waited for a slot. */
   readonly queuedAt = new Set<Edge>();
+  private fired = 0;
+  /** Nothing reads it, but V8 would omit loads without a use. */
+  private readonly prefetched = { sum: -0 };
   private readonly lines = new Map<Duration, Line>();
   /** The calls that have been promoted while they had a timeout event, by its `seq`. */
   private readonly promoted = new Map<number, Armed>();
@@ -132,12 +138,23 @@ export class DirectCalls {
     const { promoted } = this;
     const seq = events.secondAt(0);
     const request = events.shift();
+    if (++this.fired % PREFETCH === 0) this.prefetch(events);
     if (events.size > 0) this.loop.at(events.at, events.secondAt(0), first);
     if (request.timeoutSeq === seq) this.expire(request);
     else if (promoted.size > 0 && promoted.has(seq)) {
       this.timeouts.due(promoted.get(seq)!);
       promoted.delete(seq);
     }
+  }
+
+  /** Loads the calls that time out next into the processor's cache. In one loop, their loads overlap. This affects only speed. */
+  private prefetch(events: Ring<Request>): void {
+    let sum = 0;
+    for (let i = Math.min(PREFETCH, events.size) - 1; i >= 0; i--) {
+      const { dueAt, caller, op } = events.itemAt(i);
+      if (caller !== undefined) sum += dueAt + op.index + caller.source.depth;
+    }
+    this.prefetched.sum = sum;
   }
 
   private expire(request: Request): void {
