@@ -4,14 +4,14 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createStreams } from '../../src/kernel/random.js';
 import { Action, Loop } from '../../src/sim/compiled/loop.js';
-import { Heap, Ring } from '../../src/sim/compiled/queues.js';
+import { Fifo, Heap } from '../../src/sim/compiled/queues.js';
 
 /** An instant to add, or `null` to take the first entry. */
 const steps = fc.array(fc.option(fc.nat(8), { freq: 3 }), { maxLength: 150, size: 'max' });
 
 test.each([
   ['a heap gives its entries by instant, and ties by their number', Heap<number>, true],
-  ['a ring gives its entries in the order of their arrival', Ring<number>, false],
+  ['a FIFO queue gives its entries in the order of their arrival', Fifo<number>, false],
 ])('%s', (_, Queue, isSorted) => {
   const holds = fc.property(steps, (all) => {
     const queue = new Queue();
@@ -27,6 +27,20 @@ test.each([
     expect([queue.size, queue.at]).toEqual([0, Infinity]);
   });
   fc.assert(holds, { numRuns: 40, seed: 1 });
+});
+
+test('a FIFO queue visits the entries that are left, wherever its blocks end', () => {
+  const queue = new Fifo<string>();
+  const list: [string, number][] = [];
+  for (let step = 0; step < 900; step++) {
+    if (step < 600 && step % 4 > 0) {
+      queue.push(step, step, `item ${step}`);
+      list.push([`item ${step}`, step]);
+    } else if (list.length > 0) expect([queue.seq, queue.shift()].reverse()).toEqual(list.shift());
+    const visited: typeof list = [];
+    queue.forEach((item, seq) => void visited.push([item, seq]));
+    expect(visited.join()).toBe(list.join());
+  }
 });
 
 test.each([

@@ -159,15 +159,15 @@ export class OperationRecorder {
   /** Returns the number of operations in progress that were due by an instant, and calls `ended` as each one ends. */
   awaitOperations(until: Instant, ended: () => void): number {
     this.awaited = { until, ended };
-    return this.inProgress(until).length;
+    return this.inProgress(until);
   }
 
-  inProgress(dueBy = Infinity): OpenOperation[] {
+  /** The number of operations in progress that were due by an instant. */
+  inProgress(dueBy = Infinity): number {
     const { all } = this;
-    const open = objectList<OpenOperation>();
-    for (let i = 0; i < all.length; i++)
-      if (all[i]!.part !== undefined && all[i]!.dueAt <= dueBy) open.push(all[i]!);
-    return open;
+    let count = 0;
+    for (let i = 0; i < all.length; i++) if (all[i]!.part !== undefined && all[i]!.dueAt <= dueBy) count++;
+    return count;
   }
 
   /**
@@ -175,8 +175,9 @@ export class OperationRecorder {
    * their best possible outcome instead: a bound that is missed even so is missed by the system, and not because of the guard.
    */
   recordUnfinished(isAtGuard: boolean): void {
-    const open = this.inProgress();
-    for (let i = 0; i < open.length; i++) this.write(open[i]!, isAtGuard ? ASSUMED : CUT_OFF);
+    const { all } = this;
+    for (let i = 0; i < all.length; i++)
+      if (all[i]!.part !== undefined) this.write(all[i]!, isAtGuard ? ASSUMED : CUT_OFF);
   }
 
   flows(): FlowRecorder[] {

@@ -7,8 +7,9 @@
 const scratch = new Float64Array(1);
 const words = new Int32Array(scratch.buffer);
 
-/** Index of the word that holds sign, exponent and 20 bits of fraction; depends on the byte order. */
-const HIGH = new Uint8Array(Uint32Array.of(1).buffer)[0] === 1 ? 1 : 0;
+/** The indices of the two words of a 64-bit number; they depend on the byte order. */
+export const HIGH = new Uint8Array(Uint32Array.of(1).buffer)[0] === 1 ? 1 : 0;
+export const LOW = 1 - HIGH;
 
 /** Sign, biased exponent and the first 20 bits of the fraction of `x`, as an int32. */
 export function highWord(x: number): number {

@@ -13,8 +13,8 @@ export interface Carrier {
   /** The calls in progress that have no operation yet. */
   readonly direct: {
     count(caller?: NodeId): number;
-    /** Does for them what the timer of the timeouts does for attempts, in one order of ids. */
-    sweep(sweepOthersBefore: (id: number) => void): void;
+    /** Does for them what the timer of the timeouts does for attempts, in one order of ids. None is below `firstId`. */
+    sweep(firstId: number, sweepOthersBefore: (id: number) => void): void;
     crashed(node: NodeId): void;
     recordUnfinished(): void;
   };

@@ -75,7 +75,8 @@ export class Timeouts {
 
   private sweep(): void {
     const { waiting, carrier, nextId } = this.calls;
-    const ids = waiting.idsBetween(this.seenId, nextId - 1);
+    const { seenId } = this;
+    const ids = waiting.idsBetween(seenId, nextId - 1);
     this.seenId = nextId - 1;
     this.earliest = Infinity;
     let next = 0;
@@ -87,7 +88,7 @@ export class Timeouts {
         else this.expire(attempt);
       }
     };
-    carrier?.direct.sweep(sweepBefore);
+    carrier?.direct.sweep(seenId, sweepBefore);
     sweepBefore(nextId);
   }
 }

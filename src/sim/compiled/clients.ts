@@ -30,7 +30,7 @@ import {
 } from '../workload/clients.js';
 import { type Kind, Mix } from '../workload/mix.js';
 import type { Recorder } from '../workload/recorder.js';
-import { type Session, Sessions } from '../workload/sessions.js';
+import { type Session, Sessions, sessionOf } from '../workload/sessions.js';
 import { compileDraw } from '../world/draw.js';
 import type { Group, Node } from '../world/node.js';
 import { type ByIndex, byIndex, itemAt, putAt } from './by-index.js';
@@ -60,7 +60,8 @@ interface Named {
 
 /** An operation in progress. The object is used again. */
 class Pending extends OpenOperation implements Caller {
-  session: Session | undefined = undefined;
+  /** A new session is only a number, because in an overload most sessions end with their first operation. */
+  session: Session | number = 0;
   recorded = 0;
 
   constructor(private readonly group: CompiledClients) {
@@ -228,18 +229,19 @@ export class CompiledClients implements Clients {
     spec.value = value;
     this.started++;
     countOperation?.();
-    const session = this.sessions.take(client.number);
+    const session = this.sessions.takeFree(client.number);
+    const number = session === undefined ? this.sessions.begin(client.number) : session.number;
     const pending = operations.beginIn(
       part ?? operations.partOf(op.name, world.keyClasses.of(key)),
       key,
       client.number,
     ) as Pending;
-    pending.session = session;
+    pending.session = session ?? number;
 
     // The record.
-    pending.recorded = this.recorder.invoke(session.number, spec, loop.now, loop.now);
+    pending.recorded = this.recorder.invoke(number, spec, loop.now, loop.now);
     world.work.onArrival?.(client.node, 1);
-    this.regions?.began(client.number, session.number);
+    this.regions?.began(client.number, number);
     world.recorder.onArrival?.('client');
 
     if (limits !== undefined && this.started - this.ended > limits.maxInFlight) {
@@ -247,13 +249,13 @@ export class CompiledClients implements Clients {
       return;
     }
     // A session sends no tokens, because that of a cache is valid for one operation only.
-    const sequence = ++session.sequence;
+    const sequence = session === undefined ? 1 : ++session.sequence;
     source.key = key;
     source.sequence = sequence;
     source.seen = undefined;
     const identity =
       needsIdentity === true
-        ? { session: session.number, sequence, operationSeed: this.firstSeed + this.started }
+        ? { session: number, sequence, operationSeed: this.firstSeed + this.started }
         : undefined;
     const route = itemAt(client.routes, op.index) ?? this.addRoute(client, op);
     route.call(pending, source, value, identity);
@@ -282,7 +284,7 @@ export class CompiledClients implements Clients {
   complete(pending: Pending, ending: Ending, value: Json, from?: NodeId, status?: Response['status']): void {
     const { world, loop } = this.tier;
     const { outcome, error, code } = ending;
-    const { client } = pending;
+    const { client, session } = pending;
     const node = from === undefined ? undefined : world.nodes[from]!.name;
     this.ended++;
     if (status !== undefined)
@@ -295,7 +297,11 @@ export class CompiledClients implements Clients {
     // The latency and the outcome go into the record, and the value into the history.
     this.operations.end(pending, ending);
     this.recorder.complete(pending.recorded, outcome as Reported, value, loop.now, node, error, code);
-    if (outcome !== 'info' && outcome !== 'degraded') this.sessions.release(client, pending.session!);
+    if (outcome !== 'info' && outcome !== 'degraded')
+      this.sessions.release(
+        client,
+        typeof session === 'number' ? sessionOf(session, status === undefined ? 0 : 1) : session,
+      );
     if (this.thinkTime !== undefined) loop.after(Math.max(1, this.thinkTime()), this.clients[client]!.wake);
   }
 

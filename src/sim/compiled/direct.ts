@@ -7,6 +7,7 @@
 
 import type { FlowRecorder } from '../../analysis/record/flow.js';
 import { objectList, put } from '../../kernel/collect.js';
+import { HIGH, LOW } from '../../kernel/math/bits.js';
 import { type Duration, END_OF_TIME, type Instant } from '../../kernel/time.js';
 import type { NodeId } from '../../model/message.js';
 import type { Attempt, Edge, Queued } from '../calls/edge.js';
@@ -14,7 +15,7 @@ import type { FixedPool } from '../calls/limit.js';
 import type { Armed, Timeouts } from '../calls/timeouts.js';
 import type { Call } from './call.js';
 import { Action, type Loop } from './loop.js';
-import { Ring } from './queues.js';
+import { Fifo } from './queues.js';
 import { RECENT, type Request, type Sender, UNLISTED } from './request.js';
 
 /** The route of a direct call. */
@@ -44,48 +45,45 @@ export class QueuedCall implements Queued {
 
 const routeOf = ({ sender }: Request) => sender as DirectSender;
 const isDirect = ({ caller }: Request) => caller !== undefined;
+const recordUnfinished = (request: Request) => routeOf(request).flow.unfinished(request.dueAt);
 
 /** Hands a call over to the call engine, if it is direct. */
 export function promote(request: Request): void {
   if (isDirect(request)) routeOf(request).promote(request);
 }
 
-/** Typed arrays take long to create, so all sweeps share this one. */
-let keys = new Float64Array(0);
+/**
+ * The ids of requests, each with a place in a list. As 64-bit numbers, such pairs are sorted without a callback.
+ * Typed arrays take long to create, so all sweeps share this one.
+ */
+let pairs = new Uint32Array(0);
 
-/** Marks the requests as unlisted, and returns the direct ones in the order of their ids. */
-function takeOpen(recent: readonly Request[]): readonly Request[] {
-  const { length } = recent;
-  if (length > keys.length) keys = new Float64Array(2 * length);
-  const anyId = recent.find(isDirect)?.id ?? 0;
+/** Marks the requests as unlisted, and puts the direct ones into `pairs`, in the order of their ids. Returns their number. */
+function sortOpen(recent: readonly Request[], firstId: number): number {
+  if (2 * recent.length > pairs.length) pairs = new Uint32Array(4 * recent.length);
   let count = 0;
-  for (let i = 0; i < length; i++) {
+  for (let i = 0; i < recent.length; i++) {
     const request = recent[i]!;
     request.timeoutSeq = UNLISTED;
-    // A number has both an id and its place, because a typed array sorts without a callback. The product stays below 2^53.
-    if (isDirect(request)) keys[count++] = (request.id - anyId) * length + i;
+    if (!isDirect(request)) continue;
+    pairs[2 * count + HIGH] = request.id - firstId;
+    pairs[2 * count++ + LOW] = i;
   }
-  keys.subarray(0, count).sort();
-  const open = objectList<Request>();
-  for (let i = 0; i < count; i++) open.push(recent[keys[i]! - Math.floor(keys[i]! / length) * length]!);
-  return open;
+  if (count > 1) new BigUint64Array(pairs.buffer, 0, count).sort();
+  return count;
 }
 
 /** The timeout events of calls with equal timeouts. These are due in order, so only the first is in the loop. */
 export interface Line {
   /** The instant and the `seq` of each event. Its request may have ended, and may be in use again. */
-  readonly events: Ring<Request>;
+  readonly events: Fifo<Request>;
   readonly first: Action;
 }
-
-/** The number of calls that {@link DirectCalls.prefetch} loads at a time. */
-const PREFETCH = 32;
 
 export class DirectCalls {
   private recent = objectList<Request>();
   /** The edges at which a call has waited for a slot. */
   readonly queuedAt = new Set<Edge>();
-  private fired = 0;
   /** Nothing reads it, but V8 would omit loads without a use. */
   private readonly prefetched = { sum: -0 };
   private readonly lines = new Map<Duration, Line>();
@@ -102,12 +100,14 @@ export class DirectCalls {
     this.recent.push(request);
   }
 
-  sweep(sweepOthersBefore: (id: number) => void): void {
-    const open = takeOpen(this.recent);
+  sweep(firstId: number, sweepOthersBefore: (id: number) => void): void {
+    const { recent } = this;
+    const count = sortOpen(recent, firstId);
     this.recent = objectList();
-    for (let i = 0; i < open.length; i++) {
-      sweepOthersBefore(open[i]!.id);
-      this.arm(open[i]!);
+    for (let i = 0; i < count; i++) {
+      const request = recent[pairs[2 * i + LOW]!]!;
+      sweepOthersBefore(request.id);
+      this.arm(request);
     }
   }
 
@@ -129,17 +129,17 @@ export class DirectCalls {
   }
 
   private addLine(timeout: Duration): Line {
-    const line = { events: new Ring<Request>(), first: undefined as unknown as Action };
+    const line = { events: new Fifo<Request>(), first: undefined as unknown as Action };
     line.first = new Action(this.runFirst.bind(this, line));
     return put(this.lines, timeout, line);
   }
 
   private runFirst({ events, first }: Line): void {
     const { promoted } = this;
-    const seq = events.secondAt(0);
+    const { seq, freshBlock } = events;
+    if (freshBlock !== undefined) this.prefetch(freshBlock);
     const request = events.shift();
-    if (++this.fired % PREFETCH === 0) this.prefetch(events);
-    if (events.size > 0) this.loop.at(events.at, events.secondAt(0), first);
+    if (events.size > 0) this.loop.at(events.at, events.seq, first);
     if (request.timeoutSeq === seq) this.expire(request);
     else if (promoted.size > 0 && promoted.has(seq)) {
       this.timeouts.due(promoted.get(seq)!);
@@ -148,10 +148,10 @@ export class DirectCalls {
   }
 
   /** Loads the calls that time out next into the processor's cache. In one loop, their loads overlap. This affects only speed. */
-  private prefetch(events: Ring<Request>): void {
+  private prefetch(requests: readonly Request[]): void {
     let sum = 0;
-    for (let i = Math.min(PREFETCH, events.size) - 1; i >= 0; i--) {
-      const { dueAt, caller, op } = events.itemAt(i);
+    for (let i = 0; i < requests.length; i++) {
+      const { dueAt, caller, op } = requests[i]!;
       if (caller !== undefined) sum += dueAt + op.index + caller.source.depth;
     }
     this.prefetched.sum = sum;
@@ -170,8 +170,9 @@ export class DirectCalls {
 
   /** Promotes the calls from and to a node that has crashed. */
   crashed(node: NodeId): void {
-    for (const request of this.open())
+    this.forEachOpen((request) => {
       if (request.from === node || request.server.id === node) promote(request);
+    });
     for (const each of this.queued(node)) each.route.promoteQueued(each);
     for (const edge of this.queuedAt) if (edge.caller === node) this.queuedAt.delete(edge);
     // The requests at that node are never used again, and no sweep removes them if no call has a timeout.
@@ -180,15 +181,17 @@ export class DirectCalls {
   }
 
   recordUnfinished(): void {
-    const open = this.open();
-    for (let i = 0; i < open.length; i++) routeOf(open[i]!).flow.unfinished(open[i]!.dueAt);
+    this.forEachOpen(recordUnfinished);
     for (const { route, dueAt } of this.queued()) route.flow.unfinished(dueAt);
   }
 
   /** The number of all direct calls, or of those of one node. */
   count(caller?: NodeId): number {
-    const open = caller === undefined ? this.open() : this.open().filter(({ from }) => from === caller);
-    return open.length + this.queued(caller).length;
+    let count = this.queued(caller).length;
+    this.forEachOpen((request) => {
+      if (caller === undefined || request.from === caller) count++;
+    });
+    return count;
   }
 
   private queued(caller?: NodeId): QueuedCall[] {
@@ -198,14 +201,13 @@ export class DirectCalls {
       .filter((each) => each instanceof QueuedCall);
   }
 
-  /** The direct calls that have been sent. */
-  private open(): Request[] {
+  /** Visits the direct calls that have been sent. */
+  private forEachOpen(visit: (request: Request) => void): void {
     const { recent } = this;
-    const open = objectList<Request>();
     for (const { events } of this.lines.values())
-      for (let i = 0; i < events.size; i++)
-        if (events.itemAt(i).timeoutSeq === events.secondAt(i)) open.push(events.itemAt(i));
-    for (let i = 0; i < recent.length; i++) if (isDirect(recent[i]!)) open.push(recent[i]!);
-    return open;
+      events.forEach((request, seq) => {
+        if (request.timeoutSeq === seq) visit(request);
+      });
+    for (let i = 0; i < recent.length; i++) if (isDirect(recent[i]!)) visit(recent[i]!);
   }
 }

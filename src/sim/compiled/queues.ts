@@ -1,4 +1,4 @@
-/** The queues of the compiled tier. Each entry has an instant, a second number and an item, and needs no object of its own. */
+/** The queues of the compiled tier. Each entry has an instant, a `seq` and an item, and needs no object of its own. */
 
 import type { Instant } from '../../kernel/time.js';
 
@@ -14,54 +14,69 @@ export interface Event {
   run(): void;
 }
 
-const FIRST_CAPACITY = 8;
+const BLOCK = 64;
+const NO_NUMBERS = Array.from({ length: 2 * BLOCK }, () => Number.NaN);
 
-/** First in, first out. */
-export class Ring<Item> {
+class Block<Item> {
+  /** The instant and the `seq` of each entry. */
+  readonly numbers = NO_NUMBERS.slice();
+  readonly items = new Array<Item>(BLOCK);
+  next: Block<Item> | undefined = undefined;
+}
+
+/** First in, first out. It is a list of blocks, so that a long queue is never copied. */
+export class Fifo<Item> {
   size = 0;
-  /** The instant of the first entry, or `Infinity`. */
-  at: Instant = Infinity;
+  private first = new Block<Item>();
+  private last = this.first;
+  /** The place of the first entry in the first block, and the first free place in the last one. */
   private head = 0;
-  private numbers = new Float64Array(2 * FIRST_CAPACITY);
-  private items = new Array<Item | undefined>(FIRST_CAPACITY).fill(undefined);
+  private tail = 0;
 
-  /** The item of an entry. The first one has the index 0. */
-  itemAt(index: number): Item {
-    return this.items[(this.head + index) & (this.items.length - 1)]!;
+  /** The instant of the first entry, or `Infinity`. */
+  get at(): Instant {
+    return this.size === 0 ? Number.POSITIVE_INFINITY : this.first.numbers[2 * this.head]!;
   }
 
   /** It is a whole number, and V8 would otherwise store it as a double wherever it goes. */
-  secondAt(index: number): number {
-    return Math.trunc(this.numbers[2 * ((this.head + index) & (this.items.length - 1)) + 1]!);
+  get seq(): number {
+    return Math.trunc(this.first.numbers[2 * this.head + 1]!);
   }
 
-  push(at: Instant, second: number, item: Item): void {
-    if (this.size === this.items.length) this.grow();
-    if (this.size === 0) this.at = at;
-    const place = (this.head + this.size++) & (this.items.length - 1);
-    this.numbers[2 * place] = at;
-    this.numbers[2 * place + 1] = second;
-    this.items[place] = item;
+  /** The items of the first block, if it is full and none of them has been taken. */
+  get freshBlock(): readonly Item[] | undefined {
+    return this.head === 0 && this.size >= BLOCK ? this.first.items : undefined;
+  }
+
+  push(at: Instant, seq: number, item: Item): void {
+    const { last, tail } = this;
+    last.numbers[2 * tail] = at;
+    last.numbers[2 * tail + 1] = seq;
+    last.items[tail] = item;
+    this.size++;
+    this.tail = (tail + 1) % BLOCK;
+    if (this.tail === 0) this.last = last.next = new Block();
   }
 
   shift(): Item {
-    const { items, head } = this;
-    const item = items[head]!;
-    items[head] = undefined;
-    this.head = (head + 1) & (items.length - 1);
-    this.at = --this.size === 0 ? Infinity : this.numbers[2 * this.head]!;
-    return item;
+    const { first, head } = this;
+    this.size--;
+    this.head = (head + 1) % BLOCK;
+    if (this.head === 0) this.first = first.next!;
+    return first.items[head]!;
   }
 
-  /** The entries before the head move behind the others. */
-  private grow(): void {
-    const { numbers, items, head, size } = this;
-    this.numbers = extended(new Float64Array(4 * size), numbers);
-    this.numbers.set(numbers.subarray(0, 2 * head), 2 * size);
-    this.items = new Array(2 * size);
-    for (let i = head; i < head + size; i++) this.items[i] = items[i & (size - 1)];
+  forEach(visit: (item: Item, seq: number) => void): void {
+    for (let block: Block<Item> | undefined = this.first; block !== undefined; block = block.next) {
+      const { items, numbers } = block;
+      const end = block === this.last ? this.tail : BLOCK;
+      for (let i = block === this.first ? this.head : 0; i < end; i++)
+        visit(items[i]!, Math.trunc(numbers[2 * i + 1]!));
+    }
   }
 }
+
+const FIRST_CAPACITY = 8;
 
 /** A binary heap in the order of `(at, seq)`. Only instants move in it; an item and its `seq` stay in their slot. */
 export class Heap<Item> {

@@ -393,7 +393,7 @@ export const balanceOf = (operations: OperationRecorder, entered: number, ended:
   of: `operations of ${operations.group}`,
   entered,
   ended: { 'completed, rejected or timed out': ended },
-  pending: operations.inProgress().length,
+  pending: operations.inProgress(),
 });
 
 /** Returns a function that draws the index of a client, so that each place has its share of the load. */

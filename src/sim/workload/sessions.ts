@@ -15,6 +15,13 @@ export interface Session {
   nextFree: Session | undefined;
 }
 
+export const sessionOf = (number: number, sequence: number): Session => ({
+  number,
+  sequence,
+  tokens: undefined,
+  nextFree: undefined,
+});
+
 /** Only the first sessions are attributed to their clients. A counterexample has far fewer. */
 const ATTRIBUTED_MAX = 1000;
 
@@ -34,14 +41,20 @@ export class Sessions {
 
   /** A free session of this client; a new one if all are in use. */
   take(client: number): Session {
+    return this.takeFree(client) ?? sessionOf(this.begin(client), 0);
+  }
+
+  takeFree(client: number): Session | undefined {
     const session = this.free[client];
-    if (session === undefined) {
-      const number = this.allocate();
-      if (this.clients.size < ATTRIBUTED_MAX) this.clients.set(number, client);
-      return { number, sequence: 0, tokens: undefined, nextFree: undefined };
-    }
-    this.free[client] = session.nextFree;
+    if (session !== undefined) this.free[client] = session.nextFree;
     return session;
+  }
+
+  /** Returns the number of a new session. */
+  begin(client: number): number {
+    const number = this.allocate();
+    if (this.clients.size < ATTRIBUTED_MAX) this.clients.set(number, client);
+    return number;
   }
 
   /** Makes the session available again. */
