@@ -10,7 +10,9 @@ import { createFastQueue } from '../../src/kernel/queue/fast.js';
 import { createWatchedKernel, type EventWatch } from '../../src/kernel/watched.js';
 import type { AnyModel } from '../../src/model/index.js';
 import { chaos, models as raft } from '../models/consensus/raft-scenarios.js';
+import { effort } from '../support/effort.js';
 import { MS, nodeGroup, S, scenario } from '../support/scenario.js';
+import { models as builtin, scenarioOf, shipped } from '../support/small-scenario.js';
 import { type Ctx, modelOf } from '../support/world.js';
 
 /** `Math.random`, which models must not use. It is accessed indirectly so that it is not copied as an example. */
@@ -71,6 +73,14 @@ describe('runs are the same', () => {
     expect(compareRuns(three, models(drawing), '1').same).toBe(true);
     expect(compareRuns(three, models(modelOf({})), '1')).toMatchObject({ same: true, events: 0 });
   });
+
+  test.each(['designs/web-stack.yaml', ...shipped.filter((_, i) => i % effort(30, 1) === 0)])(
+    'for the beginning of %s, whatever its bounds record',
+    (file) => {
+      const short = { ...scenarioOf(file), maxEvents: 4000 };
+      expect(compareRuns(short, builtin, '1', { against: ['again'] }).comparisons[0]!.difference).toBe(null);
+    },
+  );
 });
 
 describe('the first event that differs', () => {

@@ -24,9 +24,9 @@ interface Found {
 }
 
 function firstDifference(a: unknown, b: unknown, path: string, depth: number): Found | undefined {
-  if (Object.is(a, b)) return undefined;
-  const differ = { path, first: show(a), second: show(b) };
-  if (!isObject(a) || !isObject(b)) return differ;
+  // Each run creates its own functions, such as the one that compares a value with a bound.
+  if (Object.is(a, b) || (typeof a === 'function' && typeof b === 'function')) return undefined;
+  if (!isObject(a) || !isObject(b)) return { path, first: show(a), second: show(b) };
   if (depth === 0) return undefined;
   if (isList(a) && isList(b)) {
     for (let i = 0; i < Math.max(a.length, b.length); i++) {
