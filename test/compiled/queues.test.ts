@@ -4,14 +4,14 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createStreams } from '../../src/kernel/random.js';
 import { Action, Loop } from '../../src/sim/compiled/loop.js';
-import { Fifo, Heap } from '../../src/sim/compiled/queues.js';
+import { EventFifo, Heap } from '../../src/sim/compiled/queues.js';
 
 /** An instant to add, or `null` to take the first entry. */
 const steps = fc.array(fc.option(fc.nat(8), { freq: 3 }), { maxLength: 150, size: 'max' });
 
 test.each([
   ['a heap gives its entries by instant, and ties by their number', Heap<number>, true],
-  ['a FIFO queue gives its entries in the order of their arrival', Fifo<number>, false],
+  ['a FIFO queue gives its entries in the order of their arrival', EventFifo<number>, false],
 ])('%s', (_, Queue, isSorted) => {
   const holds = fc.property(steps, (all) => {
     const queue = new Queue();
@@ -30,7 +30,7 @@ test.each([
 });
 
 test('a FIFO queue visits the entries that are left, wherever its blocks end', () => {
-  const queue = new Fifo<string>();
+  const queue = new EventFifo<string>();
   const list: [string, number][] = [];
   for (let step = 0; step < 900; step++) {
     if (step < 600 && step % 4 > 0) {

@@ -15,7 +15,7 @@ import type { FixedPool } from '../calls/limit.js';
 import type { Armed, Timeouts } from '../calls/timeouts.js';
 import type { Call } from './call.js';
 import { Action, type Loop } from './loop.js';
-import { Fifo } from './queues.js';
+import { EventFifo } from './queues.js';
 import { RECENT, type Request, type Sender, UNLISTED } from './request.js';
 
 /** The route of a direct call. */
@@ -76,7 +76,7 @@ function sortOpen(recent: readonly Request[], firstId: number): number {
 /** The timeout events of calls with equal timeouts. These are due in order, so only the first is in the loop. */
 export interface Line {
   /** The instant and the `seq` of each event. Its request may have ended, and may be in use again. */
-  readonly events: Fifo<Request>;
+  readonly events: EventFifo<Request>;
   readonly first: Action;
 }
 
@@ -129,7 +129,7 @@ export class DirectCalls {
   }
 
   private addLine(timeout: Duration): Line {
-    const line = { events: new Fifo<Request>(), first: undefined as unknown as Action };
+    const line = { events: new EventFifo<Request>(), first: undefined as unknown as Action };
     line.first = new Action(this.runFirst.bind(this, line));
     return put(this.lines, timeout, line);
   }

@@ -25,7 +25,7 @@ class Block<Item> {
 }
 
 /** First in, first out. It is a list of blocks, so that a long queue is never copied. */
-export class Fifo<Item> {
+export class EventFifo<Item> {
   size = 0;
   private first = new Block<Item>();
   private last = this.first;
