@@ -75,26 +75,33 @@ export const REPLICATION_LAG = {
 export const measuresLag = (group: MonitoredGroup<any>): boolean =>
   group.isBounded('replication-lag') || !(group.params().applyTime as Draw).isZero;
 
+interface Replica {
+  readonly node: NodeId;
+  /** The last index that was measured for it. */
+  measured: number;
+  isDown: boolean;
+  isSpare: boolean;
+}
+
 /** The part of a monitor that measures the replication lag of each write at each replica. */
 export class LagMeter {
   /** The time at which the primary applied the write at index `first + i`, or `undefined` for other entries. */
   private times: (Instant | undefined)[] = [undefined];
   private first = 0;
   private trimAt = TRIM_AFTER;
-  /** The last index that was measured for each node. */
-  private readonly measured: Map<NodeId, number>;
-  private readonly down = new Set<NodeId>();
-  private readonly spare = new Set<NodeId>();
+  private readonly replicas: readonly Replica[];
 
   constructor(
     members: readonly NodeId[],
     private readonly record: (lag: number) => void,
   ) {
-    this.measured = new Map(members.map((id) => [id, 0]));
+    this.replicas = members.map((node) => ({ node, measured: 0, isDown: false, isSpare: false }));
   }
 
   /** Records that the primary has applied its log up to `index`. */
   committed(primary: NodeId, index: number, isWrite: (index: number) => boolean, now: Instant): void {
+    const { replicas } = this;
+    const own = this.replicaOf(primary);
     // A new primary may still be applying the writes of its predecessor.
     this.applied(primary, Math.min(index, this.last), now);
     while (this.last < index) {
@@ -102,49 +109,57 @@ export class LagMeter {
       const counts = isWrite(next);
       this.times.push(counts ? now : undefined);
       // With synchronous replication, a replica can apply a write before the primary does.
-      for (const [node, measured] of this.measured)
-        if (counts && node !== primary && measured >= next) this.record(0);
+      for (let i = 0; i < replicas.length; i++)
+        if (counts && replicas[i] !== own && replicas[i]!.measured >= next) this.record(0);
     }
-    this.measured.set(primary, Math.max(index, this.measured.get(primary)!));
+    own.measured = Math.max(index, own.measured);
     if (this.times.length > this.trimAt) this.trim();
   }
 
   /** Records that a replica has applied its log up to `index`. Entries that it replays after a restart count once. */
   applied(replica: NodeId, index: number, now: Instant): void {
-    if (this.down.size > 0) this.down.delete(replica);
-    if (this.spare.size > 0 && this.spare.delete(replica)) this.measured.set(replica, this.last);
-    const measured = this.measured.get(replica)!;
+    const own = this.replicaOf(replica);
+    if (own.isSpare) own.measured = this.last;
+    own.isDown = own.isSpare = false;
+    const { measured } = own;
     if (index <= measured) return;
     for (let i = measured + 1; i <= Math.min(index, this.last); i++) {
       const at = this.times[i - this.first];
       if (at !== undefined) this.record(now - at);
     }
-    this.measured.set(replica, index);
+    own.measured = index;
   }
 
   /** Records that a new primary has only `length` entries of the old log. The rest will never be applied. */
   truncated(length: number): void {
     this.times.length = Math.min(this.times.length, Math.max(0, length - this.first + 1));
     this.first = Math.min(this.first, length + 1);
-    for (const [node, measured] of this.measured) this.measured.set(node, Math.min(measured, length));
+    for (const each of this.replicas) each.measured = Math.min(each.measured, length);
   }
 
   crashed(node: NodeId): void {
-    this.down.add(node);
+    this.replicaOf(node).isDown = true;
   }
 
   /** Records that a node is not a replica. If it becomes one, only later writes count. */
   excused(node: NodeId): void {
-    this.spare.add(node);
-    this.measured.set(node, this.last);
+    const own = this.replicaOf(node);
+    own.isSpare = true;
+    own.measured = this.last;
   }
 
   /** Counts the writes that running replicas still lack, with their lag so far. */
   ended(now: Instant): void {
-    for (const [node, measured] of this.measured) {
-      if (!this.down.has(node) && !this.spare.has(node)) this.applied(node, this.last, now);
-      this.measured.set(node, measured);
+    for (const each of this.replicas) {
+      const { node, measured, isDown, isSpare } = each;
+      if (!isDown && !isSpare) this.applied(node, this.last, now);
+      each.measured = measured;
     }
+  }
+
+  /** The nodes of a group have consecutive ids. */
+  private replicaOf(node: NodeId): Replica {
+    return this.replicas[node - this.replicas[0]!.node]!;
   }
 
   private get last(): number {
@@ -153,7 +168,7 @@ export class LagMeter {
 
   /** Forgets the writes that all nodes have applied. */
   private trim(): void {
-    const unused = Math.min(...this.measured.values()) - this.first + 1;
+    const unused = Math.min(...this.replicas.map(({ measured }) => measured)) - this.first + 1;
     if (unused > 0) {
       this.times = this.times.slice(unused);
       this.first += unused;

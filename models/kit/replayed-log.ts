@@ -1,13 +1,5 @@
 /** Adds `applyTime` and the measure `replication-lag` to a store whose followers apply the log of one leader. */
-import type {
-  Context,
-  Instant,
-  Model,
-  ModelTypes,
-  Monitor,
-  MonitoredGroup,
-  NodeId,
-} from '../../src/model/index.js';
+import type { Context, Model, ModelTypes, Monitor, MonitoredGroup } from '../../src/model/index.js';
 import { change, withChanges } from '../../src/model/index.js';
 import { applyTime, LagMeter, measuresLag, REPLICATION_LAG, type Replay, replayResources } from './replay.js';
 
@@ -60,8 +52,8 @@ export function withLag<T extends LogStore>(
   const meter = new LagMeter(group.members, (lag) => group.measure('replication-lag' as never, lag));
   /** The term of the latest leader. Deposed leaders and their followers may have other entries. */
   let latest = 0;
-  const committed = (node: NodeId, state: T['state'], now: Instant) =>
-    meter.committed(node, log.applied(state), (index) => log.isWrite(state, index), now);
+  let leader: T['state'];
+  const isWrite = (index: number) => log.isWrite(leader, index);
   return {
     ...own,
     after(node, state, now) {
@@ -71,8 +63,10 @@ export function withLag<T extends LogStore>(
         latest = term;
         meter.truncated(inherited);
       }
-      if (inherited !== undefined && term === latest) committed(node, state, now);
-      else if (log.isReplica?.(state) === false) meter.excused(node);
+      if (inherited !== undefined && term === latest) {
+        leader = state;
+        meter.committed(node, log.applied(state), isWrite, now);
+      } else if (log.isReplica?.(state) === false) meter.excused(node);
       else meter.applied(node, term >= latest ? log.applied(state) : 0, now);
       return own.after(node, state, now);
     },

@@ -19,6 +19,8 @@ type CheckLog<Entry, Found> = (
   check: (holds: boolean, explanation: () => string) => Found | undefined,
 ) => Found | undefined;
 
+const NO_EXPLANATION = () => '';
+
 /** Creates the log matching check. `command` returns the content by which entries are compared. */
 export function checkSamePast<Entry extends Numbered, Found>(
   command: (entry: Entry) => unknown,
@@ -27,6 +29,8 @@ export function checkSamePast<Entry extends Numbered, Found>(
   const pasts: (Past<Entry> | undefined)[] = [];
   let freed = 0;
   const text = (entry: Entry) => JSON.stringify(command(entry));
+  const explain = (entry: Entry, prevEpoch: number, at: number, known: Past<Entry>) => () =>
+    `has ${text(entry)} (after epoch ${prevEpoch}) as entry ${at} of epoch ${entry.epoch}, but that entry was previously ${text(known.entry)} (after epoch ${known.prevEpoch}).`;
   return (log, length, checkedUpTo, check) => {
     if (log.freed.length > freed) pasts.splice(0, log.freed.length - freed);
     freed = log.freed.length;
@@ -42,11 +46,7 @@ export function checkSamePast<Entry extends Numbered, Found>(
       }
       const isSame =
         known.prevEpoch === prevEpoch && (known.entry === entry || text(known.entry) === text(entry));
-      const found = check(
-        isSame,
-        () =>
-          `has ${text(entry)} (after epoch ${prevEpoch}) as entry ${at} of epoch ${entry.epoch}, but that entry was previously ${text(known.entry)} (after epoch ${known.prevEpoch}).`,
-      );
+      const found = check(isSame, isSame ? NO_EXPLANATION : explain(entry, prevEpoch, at, known));
       if (found !== undefined || at < checkedUpTo) return found;
     }
     return undefined;

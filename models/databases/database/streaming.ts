@@ -87,16 +87,15 @@ export class StreamingLog {
 
   propose(value: Command, isWrite: boolean, bulk?: Bulk): number {
     this.steps++;
-    return append(this.protocol, { kind: 'custom', value, isWrite, ...(bulk && { bulk }) }, this.ctx).index;
+    const command = { kind: 'custom', value, isWrite } as const;
+    return append(this.protocol, bulk === undefined ? command : { ...command, bulk }, this.ctx).index;
   }
 
   receive(message: Received<StreamingMessage>): void {
     this.steps++;
     this.arbiter?.supervise(this.protocol, this.ctx);
     if (message.kind === 'beat' && this.protocol.role === 'leader' && this.tenure !== undefined)
-      maintain(this.tenure, this.protocol, this.host.params, this.ctx, (handover) =>
-        this.host.send(this.host.members[0]!, handover),
-      );
+      maintain(this.tenure, this.protocol, this.host.params, this.ctx, this.handOver.bind(this));
     if (message.kind === 'handover') onHandover(this.protocol, message, this.ctx);
     else if (message.kind === 'suspect' && this.arbiter)
       this.arbiter.requestPromotion(this.protocol, this.ctx);
@@ -106,6 +105,10 @@ export class StreamingLog {
       applyCommitted(this.protocol, this.ctx);
     }
     this.arbiter?.register(this.protocol);
+  }
+
+  private handOver(handover: Handover): void {
+    this.host.send(this.host.members[0]!, handover);
   }
 
   /** Passes applied entries and changes of role to the state machine, and syncs new entries. */

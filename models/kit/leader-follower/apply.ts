@@ -37,10 +37,12 @@ export function applyCommitted(state: State, ctx: Ctx): void {
 function lastReplayed(state: State, ctx: Ctx): number {
   const { replay, commitIndex } = state;
   if (replay === undefined) return commitIndex;
-  const ownFrom = state.role === 'leader' ? state.startIndex : Infinity;
-  const takesTime = (index: number) => index < ownFrom && replayOf(entryAt(state, index)!);
-  return replayUpTo(replay, commitIndex, takesTime, ctx);
+  if (replay.queued >= commitIndex) return Math.min(commitIndex, replay.done);
+  return replayUpTo(replay, commitIndex, takesTime.bind(undefined, state), ctx);
 }
+
+const takesTime = (state: State, index: number) =>
+  (state.role !== 'leader' || index < state.startIndex) && replayOf(entryAt(state, index)!);
 
 const replayOf = (entry: Entry) =>
   (entry.command.kind === 'custom' ? entry.command.bulk?.applyTime : undefined) ?? isWrite(entry);

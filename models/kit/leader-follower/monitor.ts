@@ -127,12 +127,14 @@ const HOLDS = () => '';
 /** Creates the check of the entries that a node has added or replaced since its last check. */
 function logCheckOf({ name, check }: Group) {
   const checkPast = checkSamePast<Entry, NonNullable<Found>>(({ command }) => command);
-  const differs = (node: NodeId, how: string) =>
-    check('same-entry-same-past', false, () => `${name(node)} ${how}`);
-  return (node: NodeId, was: Seen, state: State): Found =>
-    checkPast(state, lastIndexOf(state), was.last?.index ?? 0, (holds, explanation) =>
-      holds ? check('same-entry-same-past', true, HOLDS) : differs(node, explanation()),
-    );
+  let checked: NodeId;
+  const differs = (how: string) => check('same-entry-same-past', false, () => `${name(checked)} ${how}`);
+  const compared = (holds: boolean, explanation: () => string) =>
+    holds ? check('same-entry-same-past', true, HOLDS) : differs(explanation());
+  return (node: NodeId, was: Seen, state: State): Found => {
+    checked = node;
+    return checkPast(state, lastIndexOf(state), was.last?.index ?? 0, compared);
+  };
 }
 
 const checkEpoch = ({ name, check }: Group, node: NodeId, was: Seen, { epoch }: State): Found =>
