@@ -5,6 +5,7 @@ import type { Instant } from '../../kernel/time.js';
 import { durationCount, durationSum, histogramOf } from '../record/durations.js';
 import { GAUGE } from '../record/gauge.js';
 import { ALL_TIME, cellAt, cellsIn, type Grid, type Period, windowsIn } from '../record/grid.js';
+import { areasIn } from '../record/key-use.js';
 import { lengthOf, totalIn } from '../record/query.js';
 import type { FlowCell, MeterSeries, Resource, TimeSeries, VisitCell } from '../record/time-series.js';
 import type { DeploymentRecord, RunRecord } from '../run-record.js';
@@ -224,7 +225,7 @@ export const metersIn = (
       completed,
       rejected,
       waiting,
-      ...(keys.length + busiestKey > 0
+      ...(keys.classes.length + busiestKey > 0
         ? busiestKeysIn(meter, period)
         : { busy: mean / capacity, busiest: busiest / capacity, ...(isAveraged && { isAveraged }) }),
       ...(meter.isBatched && { spare: spare / members.length / capacity }),
@@ -240,13 +241,13 @@ export const metersIn = (
     };
   });
 
-function busiestKeysIn({ keys, capacity }: MeterSeries, { from, to }: Period) {
+function busiestKeysIn({ keys, capacity }: MeterSeries, period: Period) {
   const busiestByClass = new Map<string, number>();
   let busiest = 0;
-  for (const { keyClass, areas } of keys) {
-    let area = 0;
-    for (let i = 0; i < areas.length && areas[i]! < to; i += 2) if (areas[i]! >= from) area += areas[i + 1]!;
-    const busy = area / capacity;
+  const areas = areasIn(keys, period);
+  for (let i = 0; i < areas.length; i++) {
+    const keyClass = keys.classes[i];
+    const busy = areas[i]! / capacity;
     busiest = Math.max(busiest, busy);
     if (keyClass !== undefined && busy > (busiestByClass.get(keyClass) ?? 0))
       busiestByClass.set(keyClass, busy);

@@ -1,7 +1,6 @@
 /** Records the use of a resource whose capacity applies to each key, such as a lock or a rate limit. */
-import { put } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
-import { cellAt } from './grid.js';
+import { cellAt, type Period } from './grid.js';
 import type { GaugeCell, KeyUse } from './time-series.js';
 import type { Timeline } from './track.js';
 
@@ -13,41 +12,114 @@ const KEYS_MAX = 20_000;
  */
 const SAMPLE_INTERVAL = 31;
 
+/** The places of the numbers in an entry of {@link KeyUse}. */
+const KEY = 0;
+const START = 1;
+const AREA = 2;
+const EARLIER = 3;
+const ENTRY = 4;
+
+/** The area of each key in a period, by its number. */
+export function areasIn({ classes, entries }: KeyUse, { from, to }: Period): Float64Array {
+  const areas = new Float64Array(classes.length);
+  for (let i = 0; i < entries.length; i += ENTRY)
+    if (entries[i + START]! >= from && entries[i + START]! < to)
+      areas[entries[i + KEY]!]! += entries[i + AREA]!;
+  return areas;
+}
+
+const NO_ENTRIES = new Float64Array(0);
+
 export class KeyUseRecorder {
-  private keys = new Map<string | number, KeyUse & { total: number }>();
+  private numbers = new Map<string | number, number>();
+  /** By the number of a key: its class, and the index of its entry for the latest cell, or -1. */
+  private classes: (string | undefined)[] = [];
+  private latest: number[] = [];
+  private entries = NO_ENTRIES;
+  private end = 0;
   /** The number of uses of keys that were not in the table. Counting starts when keys are first discarded. */
   private misses: number | undefined = undefined;
   /** The cell of the last use, and its start. */
-  private last = { cell: undefined as GaugeCell | undefined, start: -0 };
+  private cell: GaugeCell | undefined = undefined;
+  private start: Instant = -0;
 
   constructor(private readonly timeline: Timeline) {}
 
   /** Adds `area`, a time integral of the units in use, to a key in the cell of the instant `at`. */
   add(cell: GaugeCell, at: Instant, area: number, key: string | number, keyClass?: string): void {
-    const known = this.keys.get(key);
+    const known = this.numbers.get(key);
     if (known === undefined && this.misses !== undefined && ++this.misses % SAMPLE_INTERVAL !== 0) return;
-    if (cell !== this.last.cell)
-      this.last = { cell, start: this.timeline.borders[cellAt(this.timeline, at)]! };
-    const { start } = this.last;
-    const use = known ?? put(this.keys, key, { keyClass, total: 0, areas: [start, 0] });
-    const { areas } = use;
-    let i = areas.length;
-    while (i > 0 && areas[i - 2]! >= start) i -= 2;
-    if (i === areas.length) areas.push(start, 0);
-    else if (areas[i] !== start) areas.splice(i, 0, start, 0);
-    areas[i + 1]! += area;
-    use.total += area;
-    cell.busiestKey = Math.max(cell.busiestKey, areas[i + 1]!);
-    if (this.keys.size > KEYS_MAX) this.discard();
+    if (cell !== this.cell) {
+      this.cell = cell;
+      this.start = this.timeline.borders[cellAt(this.timeline, at)]!;
+    }
+    const index = this.entryOf(known ?? this.addKey(key, keyClass)) + AREA;
+    this.entries[index]! += area;
+    cell.busiestKey = Math.max(cell.busiestKey, this.entries[index]!);
+    if (this.latest.length > KEYS_MAX) this.discard();
   }
 
-  read(): KeyUse[] {
-    return Array.from(this.keys.values(), ({ keyClass, areas }) => ({ keyClass, areas: areas.slice() }));
+  read(): KeyUse {
+    return { classes: this.classes.slice(), entries: this.entries.slice(0, this.end) };
+  }
+
+  private addKey(key: string | number, keyClass: string | undefined): number {
+    this.numbers.set(key, this.latest.length);
+    this.classes.push(keyClass);
+    return this.latest.push(-1) - 1;
+  }
+
+  /** Returns the index of the key's entry for the cell that begins at `start`. */
+  private entryOf(number: number): number {
+    const { entries, start } = this;
+    let later = -1;
+    let index = this.latest[number]!;
+    for (; index >= 0 && entries[index + START]! > start; index = entries[index + EARLIER]! | 0)
+      later = index;
+    if (index >= 0 && entries[index + START] === start) return index;
+    const added = this.addEntry(number, index);
+    if (later < 0) this.latest[number] = added;
+    else this.entries[later + EARLIER] = added;
+    return added;
+  }
+
+  private addEntry(number: number, earlier: number): number {
+    const { end } = this;
+    if (end === this.entries.length) {
+      const old = this.entries;
+      this.entries = new Float64Array(2 * end + 64 * ENTRY);
+      this.entries.set(old);
+    }
+    const { entries } = this;
+    entries[end + KEY] = number;
+    entries[end + START] = this.start;
+    entries[end + EARLIER] = earlier;
+    this.end += ENTRY;
+    return end;
   }
 
   private discard(): void {
-    const median = Float64Array.from(this.keys.values(), ({ total }) => total).sort()[KEYS_MAX / 2]!;
-    this.keys = new Map([...this.keys].filter(([, { total }]) => total > median));
+    const { numbers, latest } = this;
+    const { classes, entries } = this.read();
+    const totals = areasIn({ classes, entries }, { from: -Infinity, to: Infinity });
+    const median = totals.slice().sort()[KEYS_MAX / 2]!;
+    this.numbers = new Map();
+    this.classes = [];
+    this.latest = [];
+    this.entries = NO_ENTRIES;
+    this.end = 0;
+    for (const [key, old] of numbers) {
+      if (totals[old]! <= median) continue;
+      const number = this.addKey(key, classes[old]);
+      const own: number[] = [];
+      for (let i = latest[old]!; i >= 0; i = entries[i + EARLIER]!) own.push(i);
+      for (const i of own.reverse()) {
+        this.start = entries[i + START]!;
+        const index = this.entryOf(number);
+        this.entries[index + AREA] = entries[i + AREA]!;
+      }
+    }
+    this.cell = undefined;
     this.misses ??= 0;
   }
 }

@@ -129,13 +129,18 @@ export interface MeterSeries
   readonly isBatched: boolean;
   readonly members: readonly Member[];
   /** The busiest keys, if the capacity applies to each key. */
-  readonly keys: readonly KeyUse[];
+  readonly keys: KeyUse;
 }
 
+/** Read it with `areasIn`. */
 export interface KeyUse {
-  readonly keyClass: string | undefined;
-  /** In pairs: the start of a cell, and the time integral of the key's units in use there. */
-  readonly areas: number[];
+  /** The class of each key, by its number. */
+  readonly classes: readonly (string | undefined)[];
+  /**
+   * Four numbers for each key and cell: the number of the key, the start of the cell, the time integral of the key's units in
+   * use there, and the index of the key's entry for the previous such cell, or -1.
+   */
+  readonly entries: Float64Array;
 }
 
 export interface Counter {
