@@ -18,7 +18,7 @@ import {
   type Server,
 } from '../../../src/sim/compiled/index.js';
 import { COMMANDS } from '../load-balancer/admin.js';
-import { choose } from '../load-balancer/choose.js';
+import { choose, drawLevel } from '../load-balancer/choose.js';
 import { noteAttempt } from '../load-balancer/imbalance.js';
 import { observe } from '../load-balancer/passive.js';
 import { attemptEnded, noServerIn, retryOf } from '../load-balancer/proxy.js';
@@ -150,11 +150,12 @@ class Proxied implements Job, Caller {
   begin(): void {
     const { own, isPickerAlone } = this.balancer;
     const state = own.node.state as State;
-    const level = isPickerAlone === true && state.levels.length === 1 ? state.levels[0] : undefined;
+    const drawn = isPickerAlone === true ? drawLevel(state.levels, own.node.ctx) : undefined;
+    const level = drawn === undefined ? undefined : state.levels[drawn];
     const server =
       level !== undefined && level.usable > 0 ? level.picker.pick(hasWeight, this.request) : undefined;
     if (server === undefined) {
-      this.attempt();
+      this.attempt(drawn);
       return;
     }
     this.picker = level!.picker;
@@ -171,11 +172,11 @@ class Proxied implements Job, Caller {
     own.relay(this, server.id, state.policies.request);
   }
 
-  private attempt(): void {
+  private attempt(drawn?: number): void {
     const { own } = this.balancer;
     const state = own.node.state as State;
     const ctx = own.node.ctx as Ctx;
-    const server = this.server ?? choose(state, this, ctx);
+    const server = this.server ?? choose(state, this, ctx, drawn);
     this.picker = undefined;
     this.sentAt = own.tier.loop.now;
     if (typeof server !== 'object') {
@@ -188,12 +189,12 @@ class Proxied implements Job, Caller {
 
   answered({ outcome, result, dueAt }: Request): void {
     const { balancer, picker } = this;
+    const server = this.server!;
     // The picker is replaced when a group changes its size.
-    if (picker === undefined || picker !== (balancer.own.node.state as State).levels[0]?.picker) {
+    if (picker === undefined || picker !== (balancer.own.node.state as State).levels[server.level]?.picker) {
       this.conclude(outcome as Relayed, result);
       return;
     }
-    const server = this.server!;
     picker.attemptEnded?.(server, balancer.own.tier.loop.now - dueAt);
     balancer.own.respond(this.source, outcome!, result);
     server.active--;

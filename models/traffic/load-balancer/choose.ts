@@ -11,12 +11,13 @@ import type { Ctx, Job, Level, Server, State } from './types.js';
  */
 type Choice = Server | 'any' | undefined;
 
-export function choose(state: State, job: Job, ctx: Ctx): Choice {
+/** @param drawn the result of {@link drawLevel}, if the caller has already asked it for this attempt */
+export function choose(state: State, job: Job, ctx: Ctx, drawn?: number): Choice {
   const bound = job.tried.length === 0 ? boundServer(state, job, ctx) : undefined;
   if (bound !== undefined) return bound;
   for (const server of job.tried) restrict(state, server);
   const { levels } = state;
-  const first = levels.length === 1 ? 0 : drawLevel(levels, ctx);
+  const first = drawn ?? drawLevel(levels, ctx);
   for (let i = 0; i < levels.length; i++) {
     const level = levels[(first + i) % levels.length]!;
     if (level.usable === 0) continue;
@@ -27,9 +28,12 @@ export function choose(state: State, job: Job, ctx: Ctx): Choice {
   return undefined;
 }
 
-function drawLevel(levels: readonly Level[], ctx: Ctx): number {
+/** Returns the index of the priority level that is tried first. */
+export function drawLevel(levels: readonly Level[], ctx: Ctx): number {
+  if (levels.length === 1) return 0;
   let draw = ctx.random();
-  for (const [index, { share }] of levels.entries()) {
+  for (let index = 0; index < levels.length; index++) {
+    const { share } = levels[index]!;
     if (draw < share) return index;
     draw -= share;
   }

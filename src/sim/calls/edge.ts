@@ -435,26 +435,28 @@ function succeedBalancer(old: Changing, next: Balancer, members: readonly NodeId
   const { pending, preferred } = known;
   if (preferred !== undefined && members.includes(preferred)) next.prefer?.(preferred);
   for (const [node, count] of pending) for (let i = 0; i < count; i++) next.sent?.(node);
+  const { sent, ended, prefer } = next;
   const counting: Partial<Balancer> = {
     sent(to) {
       pending.set(to, (pending.get(to) ?? 0) + 1);
-      next.sent?.(to);
+      sent?.call(next, to);
     },
     ended(by, latency, now) {
       pending.set(by, pending.get(by)! - 1);
-      next.ended?.(by, latency, now);
+      ended?.call(next, by, latency, now);
     },
   };
   const remembering: Partial<Balancer> = {
     prefer(member) {
       known.preferred = member;
-      next.prefer?.(member);
+      prefer?.call(next, member);
     },
   };
   // Track pending requests and the last responder only if the balancer uses them. While the group is empty, keep
   // tracking what the old balancer used.
   const needs = (method: keyof Balancer) => (next[method] ?? (old.known && old[method])) !== undefined;
-  return { ...next, known, ...(needs('sent') && counting), ...(needs('prefer') && remembering) };
+  // A copy would lack the methods of a class.
+  return Object.assign(next, { known }, needs('sent') && counting, needs('prefer') && remembering);
 }
 
 /** The balancer for a caller that has no node to call. It reports that the callee is down. */

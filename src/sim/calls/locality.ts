@@ -5,12 +5,12 @@
  * levels of Envoy, but a caller knows only what its own requests have shown.
  */
 
-import type { Instant } from '../../kernel/time.js';
+import type { Duration, Instant } from '../../kernel/time.js';
 import type { Variant } from '../../language/variants.js';
 import type { NodeId, RequestSpec } from '../../model/message.js';
 import { tiersByRank } from '../../model/places.js';
-import type { Prefer } from '../../model/policy.js';
-import type { BalancePort, Balancer } from './balance.js';
+import type { Cause, Prefer } from '../../model/policy.js';
+import { type BalancePort, type Balancer, positionOf } from './balance.js';
 
 const ARGUMENTS: Variant['arguments'] = {
   pending: { is: 'count', byDefault: 'unlimited', positive: true, unlimited: true },
@@ -46,62 +46,120 @@ export function withLocality(
 ): Balancer {
   const lists = tiersOf(prefer, port);
   if (prefer.kind === 'none' || lists.length === 1) return create(port.members);
-  const tiers = lists.map((members) => ({ members, balancer: create(members) }));
-  const known = new Map<NodeId, { readonly balancer: Balancer; pending: number; skippedUntil: Instant }>();
-  for (const { members, balancer } of tiers)
-    for (const member of members) known.set(member, { balancer, pending: 0, skippedUntil: 0 });
-  const nearest = (request: RequestSpec, except: NodeId, pendingMax: number): NodeId | undefined => {
-    const isUsable = (member: NodeId): boolean => {
-      const { pending, skippedUntil } = known.get(member)!;
-      return member !== except && pending < pendingMax && skippedUntil <= port.now();
-    };
-    for (const { members, balancer } of tiers) {
-      if (balancer.isDown?.() || !members.some(isUsable)) continue;
-      for (let i = 0; i < members.length; i++) {
+  return new Nearest(prefer, port, lists, create);
+}
+
+/** What a caller knows of a member. */
+class Known {
+  pending = 0;
+  skippedUntil: Instant = -0;
+
+  constructor(
+    readonly member: NodeId,
+    readonly balancer: Balancer,
+  ) {}
+}
+
+class Nearest implements Balancer {
+  readonly isFinal = true;
+  declare readonly isDown?: () => boolean;
+  private readonly tiers: readonly { readonly known: readonly Known[]; readonly balancer: Balancer }[];
+  /** By the position of a member, plus 1. A balancer may follow a redirect to another node, such as a leader. */
+  private readonly known: (Known | undefined)[] = [undefined];
+  private readonly members: readonly NodeId[];
+  private turn: number;
+
+  constructor(
+    private readonly limits: Exclude<Prefer, { kind: 'none' }>,
+    private readonly port: BalancePort,
+    lists: readonly (readonly NodeId[])[],
+    create: (members: readonly NodeId[]) => Balancer,
+  ) {
+    this.members = port.members;
+    this.tiers = lists.map((members) => {
+      const balancer = create(members);
+      return { balancer, known: members.map((member) => new Known(member, balancer)) };
+    });
+    const all = new Map(this.tiers.flatMap(({ known }) => known.map((each) => [each.member, each])));
+    for (const member of this.members) this.known.push(all.get(member));
+    this.turn = port.place;
+    if (this.tiers[0]!.balancer.isDown) this.isDown = this.areAllDown.bind(this);
+  }
+
+  private areAllDown(): boolean {
+    return this.tiers.every(({ balancer }) => balancer.isDown!());
+  }
+
+  pick(request: RequestSpec): NodeId {
+    return this.next(-1, request);
+  }
+
+  next(except: NodeId, request: RequestSpec): NodeId {
+    for (let k = 0; k < this.tiers.length; k++) {
+      const { known, balancer } = this.tiers[k]!;
+      if (balancer.isDown?.()) continue;
+      let first = 0;
+      while (first < known.length && !this.isUsable(known[first], except)) first++;
+      if (first === known.length) continue;
+      for (let i = 0; i < known.length; i++) {
         const member = balancer.pick(request);
-        // A balancer may follow a redirect to a node outside its tier, such as a leader.
-        if (known.has(member) && isUsable(member)) return member;
+        if (this.isUsable(this.knownOf(member), except)) return member;
       }
-      return members.find(isUsable);
+      return known[first]!.member;
     }
-    return undefined;
-  };
-  let turn = port.place;
-  // If all nodes are busy or have failed, distance no longer matters.
-  const any = (except: NodeId): NodeId => {
-    const { members } = port;
-    const working = members.filter((each) => each !== except && known.get(each)!.skippedUntil <= port.now());
-    return working.length > 0 ? working[turn++ % working.length]! : members[turn++ % members.length]!;
-  };
-  const choose = (request: RequestSpec, except: NodeId) =>
-    nearest(request, except, prefer.pending) ?? any(except);
-  return {
-    isFinal: true,
-    pick: (request) => choose(request, -1),
-    next: (last, request) => choose(request, last),
-    ...(tiers[0]!.balancer.isDown && { isDown: () => tiers.every(({ balancer }) => balancer.isDown!()) }),
-    sent(to) {
-      const state = known.get(to);
-      if (state === undefined) return;
-      state.pending++;
-      state.balancer.sent?.(to);
-    },
-    ended(by, latency, now) {
-      const state = known.get(by);
-      if (state === undefined) return;
-      state.pending--;
-      state.balancer.ended?.(by, latency, now);
-    },
-    named: (member, request) => tiers[0]!.balancer.named?.(member, request),
-    prefer: (member) => known.get(member)?.balancer.prefer?.(member),
-    avoid(member) {
-      for (const { balancer } of tiers) balancer.avoid?.(member);
-    },
-    failed(member, cause, request, sentAt) {
-      const state = known.get(member);
-      if (state === undefined) return undefined;
-      if (cause === 'refused' || cause === 'timeout') state.skippedUntil = port.now() + prefer.pause;
-      return state.balancer.failed?.(member, cause, request, sentAt);
-    },
-  };
+    return this.any(except);
+  }
+
+  private isUsable(known: Known | undefined, except: NodeId): boolean {
+    if (known === undefined || known.member === except || known.pending >= this.limits.pending) return false;
+    return known.skippedUntil === 0 || known.skippedUntil <= this.port.now();
+  }
+
+  /** If all nodes are busy or have failed, distance no longer matters. */
+  private any(except: NodeId): NodeId {
+    const { members, port } = this;
+    const working = members.filter(
+      (each) => each !== except && this.knownOf(each)!.skippedUntil <= port.now(),
+    );
+    return working.length > 0
+      ? working[this.turn++ % working.length]!
+      : members[this.turn++ % members.length]!;
+  }
+
+  private knownOf(member: NodeId): Known | undefined {
+    return this.known[positionOf(this.members, member) + 1];
+  }
+
+  sent(to: NodeId): void {
+    const known = this.knownOf(to);
+    if (known === undefined) return;
+    known.pending++;
+    known.balancer.sent?.(to);
+  }
+
+  ended(by: NodeId, latency: Duration | undefined, now: Instant): void {
+    const known = this.knownOf(by);
+    if (known === undefined) return;
+    known.pending--;
+    known.balancer.ended?.(by, latency, now);
+  }
+
+  named(member: NodeId, request: RequestSpec): void {
+    this.tiers[0]!.balancer.named?.(member, request);
+  }
+
+  prefer(member: NodeId): void {
+    this.knownOf(member)?.balancer.prefer?.(member);
+  }
+
+  avoid(member: NodeId): void {
+    for (const { balancer } of this.tiers) balancer.avoid?.(member);
+  }
+
+  failed(member: NodeId, cause: Cause, request: RequestSpec, sentAt: Instant): NodeId | undefined {
+    const known = this.knownOf(member);
+    if (known === undefined) return undefined;
+    if (cause === 'refused' || cause === 'timeout') known.skippedUntil = this.port.now() + this.limits.pause;
+    return known.balancer.failed?.(member, cause, request, sentAt);
+  }
 }

@@ -241,7 +241,7 @@ export class CompiledClients implements Clients {
     // The record.
     pending.recorded = this.recorder.invoke(number, spec, loop.now, loop.now);
     world.work.onArrival?.(client.node, 1);
-    this.regions?.began(client.number, number);
+    if (session === undefined) this.regions?.began(client.number, number);
     world.recorder.onArrival?.('client');
 
     if (limits !== undefined && this.started - this.ended > limits.maxInFlight) {

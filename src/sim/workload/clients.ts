@@ -425,6 +425,7 @@ export function clientPicker(
 interface RegionMetrics {
   /** The numbers of the sessions in each region. */
   sessions(): ReadonlyMap<string, ReadonlySet<number>>;
+  /** It may be called again for the same session. */
   began(client: number, session: number): void;
 }
 
@@ -438,19 +439,24 @@ export function regionMetrics(
   const names = placement === undefined ? [] : regionsOf(placement, topology!.regions);
   if (names.length < 2) return undefined;
   measures.declare(group, partMeasures(names, bounded, 'clients in '));
-  const regions = names.map((name) => ({
-    ...measuresOfPart(name),
-    name,
-    sessions: new Set<number>(),
-  }));
+  const regions = names.map((name) => {
+    const { latency, errors, availability } = measuresOfPart(name);
+    return {
+      name,
+      latency: measures.reporter(group, latency),
+      errors: measures.reporter(group, errors),
+      availability: bounded.includes(availability) ? measures.reporter(group, availability) : undefined,
+      sessions: new Set<number>(),
+    };
+  });
   const ofClient = members.map((id) => regions.find(({ name }) => name === nodes[id]!.site!.region)!);
   recorder.operations(group).listeners.push(({ client, dueAt }, ending) => {
     if (ending.outcome === 'restarted') return;
     const { latency, errors, availability } = ofClient[client]!;
     const hasFailed = isFailure(ending);
-    measures.noteSince(group, latency, dueAt, hasFailed ? Infinity : kernel.now - dueAt);
-    measures.noteSince(group, errors, dueAt, Number(hasFailed));
-    if (bounded.includes(availability)) measures.noteSince(group, availability, dueAt, Number(!hasFailed));
+    latency.noteSince(dueAt, hasFailed ? Infinity : kernel.now - dueAt);
+    errors.noteSince(dueAt, Number(hasFailed));
+    availability?.noteSince(dueAt, Number(!hasFailed));
   });
   return {
     sessions: () => new Map(regions.map(({ name, sessions }) => [name, new Set(sessions)])),

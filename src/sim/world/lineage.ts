@@ -311,7 +311,9 @@ export class Lineage implements LineageHooks {
         let due = 0.5;
         for (const { since, state } of stuck)
           for (due += share; due >= 1; due--)
-            measures.noteSince(name, END_TO_END, since, state === 'pending' ? kernel.now - since : Infinity);
+            measures
+              .reporter(name, END_TO_END)
+              .noteSince(since, state === 'pending' ? kernel.now - since : Infinity);
       }
   }
 
@@ -332,7 +334,7 @@ export class Lineage implements LineageHooks {
     const causes = message.handledBy.filter((by) => by.source === name);
     this.count(tally, since, causes, isFinished ? 'finished' : isLost ? 'lost' : 'pending');
     if (stage.upstream === undefined) return;
-    measures.noteSince(name, END_TO_END, since, isLost ? Infinity : kernel.now - since);
+    measures.reporter(name, END_TO_END).noteSince(since, isLost ? Infinity : kernel.now - since);
     for (let by: Cause | undefined = message.publishedBy; by !== undefined; by = by.message?.publishedBy) {
       const { descendants } = this.tallyOf(by.source, by.source);
       descendants.set(name, (descendants.get(name) ?? 0) + 1);

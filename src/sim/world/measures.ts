@@ -42,7 +42,7 @@ interface Measure {
 /** Records `count` equal values that belong to the instant `at`. With `isUndecided`, a duration is the time so far. */
 export type NoteMany = (at: Instant, value: number, count: number, isUndecided?: boolean) => void;
 
-/** Like `MeasureRegistry.report` without its look-ups, for a measure that is not `elapsed`. */
+/** Records the values of one measure without looking it up. */
 export class Reporter {
   constructor(
     private readonly registry: MeasureRegistry,
@@ -50,7 +50,10 @@ export class Reporter {
     private readonly clock: Clock,
   ) {}
 
-  /** Returns whether further equal values in this cell are only counted, so that they may be reported together. */
+  /**
+   * Like `MeasureRegistry.report`, for a measure that is not `elapsed`. Returns whether further equal values in this cell are only
+   * counted, so that they may be reported together.
+   */
   report(value: number, count = 1): boolean {
     const { registry, measure } = this;
     const { series } = measure;
@@ -63,6 +66,12 @@ export class Reporter {
     const { countsOutcomes } = series;
     series.add(now, value, count);
     return countsOutcomes;
+  }
+
+  /** Records the value of work that began at `since`. It does not count in the run's digest. */
+  noteSince(since: Instant, value: number): void {
+    this.measure.hasStarts = true;
+    this.registry.add(this.measure, since, value, undefined);
   }
 }
 
@@ -131,13 +140,6 @@ export class MeasureRegistry {
     return new Reporter(this, this.groups.get(group)!.get(key)!, this.recorder.clock);
   }
 
-  /** Records the value of work that began at `since`. */
-  noteSince(group: string, key: string, since: Instant, value: number): void {
-    const measure = this.groups.get(group)!.get(key)!;
-    measure.hasStarts = true;
-    this.add(measure, since, value, undefined);
-  }
-
   /** Returns the function that records values of a measure in bulk. */
   inBulk(group: string, key: string): NoteMany {
     const measure = this.groups.get(group)!.get(key)!;
@@ -173,7 +175,7 @@ export class MeasureRegistry {
     else this.add(measure, at, value, options?.key);
   }
 
-  private add({ series, spec }: Measure, at: Instant, value: number, key: MeasureOptions['key']): void {
+  add({ series, spec }: Measure, at: Instant, value: number, key: MeasureOptions['key']): void {
     if (this.reading !== undefined && spec.elapsed && value !== Infinity) series.addAge(at, value, key);
     else series.add(at, value, 1, key);
     if (this.taps !== undefined && this.reading === undefined)
