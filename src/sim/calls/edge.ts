@@ -426,12 +426,12 @@ const withDefaults = cached((stated: Partial<Policy>) => complete(undefined, sta
 
 interface Changing extends Balancer {
   /** The number of attempts in progress at each node, and the node that responded last. */
-  readonly known?: { readonly pending: Map<NodeId, number>; preferred: NodeId | undefined };
+  readonly passedOn?: { readonly pending: Map<NodeId, number>; preferred: NodeId | undefined };
 }
 
 /** Passes the pending requests and a sticky caller's node on to the new balancer. Ejections are forgotten. */
 function succeedBalancer(old: Changing, next: Balancer, members: readonly NodeId[]): Changing {
-  const known = old.known ?? { pending: new Map<NodeId, number>(), preferred: undefined };
+  const known = old.passedOn ?? { pending: new Map<NodeId, number>(), preferred: undefined };
   const { pending, preferred } = known;
   if (preferred !== undefined && members.includes(preferred)) next.prefer?.(preferred);
   for (const [node, count] of pending) for (let i = 0; i < count; i++) next.sent?.(node);
@@ -454,9 +454,9 @@ function succeedBalancer(old: Changing, next: Balancer, members: readonly NodeId
   };
   // Track pending requests and the last responder only if the balancer uses them. While the group is empty, keep
   // tracking what the old balancer used.
-  const needs = (method: keyof Balancer) => (next[method] ?? (old.known && old[method])) !== undefined;
+  const needs = (method: keyof Balancer) => (next[method] ?? (old.passedOn && old[method])) !== undefined;
   // A copy would lack the methods of a class.
-  return Object.assign(next, { known }, needs('sent') && counting, needs('prefer') && remembering);
+  return Object.assign(next, { passedOn: known }, needs('sent') && counting, needs('prefer') && remembering);
 }
 
 /** The balancer for a caller that has no node to call. It reports that the callee is down. */

@@ -65,7 +65,7 @@ class Nearest implements Balancer {
   declare readonly isDown?: () => boolean;
   private readonly tiers: readonly { readonly known: readonly Known[]; readonly balancer: Balancer }[];
   /** By the position of a member, plus 1. A balancer may follow a redirect to another node, such as a leader. */
-  private readonly known: (Known | undefined)[] = [undefined];
+  private readonly byPosition: (Known | undefined)[] = [undefined];
   private readonly members: readonly NodeId[];
   private turn: number;
 
@@ -81,7 +81,7 @@ class Nearest implements Balancer {
       return { balancer, known: members.map((member) => new Known(member, balancer)) };
     });
     const all = new Map(this.tiers.flatMap(({ known }) => known.map((each) => [each.member, each])));
-    for (const member of this.members) this.known.push(all.get(member));
+    for (const member of this.members) this.byPosition.push(all.get(member));
     this.turn = port.place;
     if (this.tiers[0]!.balancer.isDown) this.isDown = this.areAllDown.bind(this);
   }
@@ -127,7 +127,7 @@ class Nearest implements Balancer {
   }
 
   private knownOf(member: NodeId): Known | undefined {
-    return this.known[positionOf(this.members, member) + 1];
+    return this.byPosition[positionOf(this.members, member) + 1];
   }
 
   sent(to: NodeId): void {

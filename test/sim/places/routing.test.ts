@@ -42,6 +42,20 @@ test.each([
   expect(servers(set)).toEqual(nodes);
 });
 
+test('a caller keeps to its zone when the group changes its size', () => {
+  const scaler = '{ model: autoscaler, params: { group: api, min: 1, max: 5, target: 50% } }';
+  const { operations, record } = run(ZONES, {
+    duration: '10min',
+    'nodes.api.params.cores': '1',
+    'nodes.scaler': scaler,
+    'clients.users.arrivals': 'constant(1/s)',
+  });
+  const servedIn = (from: number, to: number) =>
+    distinct(operations.filter(({ at }) => at >= from && at < to).map(({ node }) => node));
+  expect(record.deployments![0]!.windows.at(-1)!.readyMax).toBe(1);
+  expect([servedIn(0, 10_000), servedIn(590_000, 600_000)]).toEqual([['api/1', 'api/2'], ['api/1']]);
+});
+
 /** Names `old` until 10 s and then `new`, with a TTL of 4 s. */
 const record = defineModel({
   name: 'record',
