@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { compareEngines } from './difference.js';
-import { BACKLOG, CACHED, scenarioOf, TIED, TIMING_OUT } from './shortcuts.js';
+import { BACKLOG, CACHED, SPILLING, scenarioOf, TIED, TIMING_OUT } from './shortcuts.js';
 import { readSystem, systems } from './systems.js';
 
 /**
@@ -30,7 +30,7 @@ export function assertEnginesAgree(
 
 /** Like {@link assertEnginesAgree}, for the systems of `shortcuts.ts`. */
 export function assertShortcutsAgree(): void {
-  for (const text of [CACHED, TIMING_OUT, TIED, BACKLOG]) {
+  for (const text of [CACHED, TIMING_OUT, TIED, BACKLOG, SPILLING]) {
     const { difference } = compareEngines(scenarioOf(text), '1');
     if (difference !== undefined)
       throw new Error('The engines differ', { cause: new Error(difference + text) });

@@ -1,6 +1,6 @@
 /**
  * Systems for the shortcuts that generated ones rarely take: a `Tally` that holds hits back, `Route.expire`, `Loop.at` with a tie,
- * and `Station.holdAndWait`.
+ * `Station.holdAndWait`, and a balancer that shares its requests between priority levels.
  */
 
 import type { Scenario } from '../../src/scenario/scenario.js';
@@ -42,6 +42,17 @@ nodes:
         write: [ wait 1ms, compute 2ms ]
 clients: { users: { target: api, arrivals: poisson(900/s), operations: { read: 80%, write: 20% }, timeout: 150ms } }
 faults: [ { at: 400ms, crash: api, for: 50ms } ]`;
+
+/** After the crash, the backup gets a part of the requests. */
+export const SPILLING = `
+duration: 1s
+warmUp: 0s
+nodes:
+  lb: { model: load-balancer, params: { upstream: api, backup: spare, spillBelow: 90%, checkInterval: 20ms } }
+  api: { model: service, count: 2, params: { operations: [ wait exponential(5ms) ] } }
+  spare: { model: service, params: { operations: [ wait 20ms ] } }
+clients: { users: { target: lb, arrivals: poisson(300/s) } }
+faults: [ { at: 200ms, crash: api/1, for: 500ms } ]`;
 
 export function scenarioOf(text: string, settings: Record<string, string> = {}): Scenario {
   const read = parsed(text, settings);
