@@ -71,11 +71,15 @@ class Service implements Behaviour, RunsSteps {
     this.server.addTasks(1);
     if (this.ordered !== undefined) this.ordered.hold(request, this.reject.bind(this, request));
     else if (this.threads.refuses()) this.server.later(0, this.reject.bind(this, request));
-    else if (this.cores.queueLength() < LONG_QUEUE || !this.waitsWithoutJob(request))
-      this.threads.hold(request)?.proceed(true);
+    else {
+      if (this.cores.queueLength() >= LONG_QUEUE && this.tryWaitWithoutJob(request)) return;
+      // If no thread is free, the station creates the task later, and lets it proceed.
+      const task = this.threads.hold(request);
+      task?.proceed(true);
+    }
   }
 
-  private waitsWithoutJob(request: Request): boolean {
+  private tryWaitWithoutJob(request: Request): boolean {
     if (request.extras !== undefined || !this.threads.isFreeAtFullSpeed) return false;
     const step = this.program.entryOf(request.op).first;
     if (step?.station !== this.cores) return false;

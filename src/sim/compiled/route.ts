@@ -167,8 +167,10 @@ export class Route implements DirectSender {
     request.caller = caller;
     request.dueAt = now;
 
-    // The record, and the list that finds timeouts.
+    // The record.
     this.cell!.sent++;
+
+    // The call has no timer of its own; see `direct.ts`.
     if (request.timeoutSeq === UNLISTED) tier.direct.add(request);
     if (now + this.timeout < timeouts.earliest) timeouts.wakeAt(now + this.timeout);
 
@@ -205,7 +207,7 @@ export class Route implements DirectSender {
     if (request.timeoutSeq >= 0) request.timeoutSeq = UNLISTED;
     if (seen !== undefined) caller!.source.seen = joinTokens(caller!.source.seen, seen);
     caller!.answered(request);
-    tier.release(request);
+    tier.recycle(request);
   }
 
   private openCell(): FlowCell {
@@ -295,7 +297,7 @@ export class Route implements DirectSender {
       tier.network.delivered++;
       if (request.timeoutSeq >= 0) request.timeoutSeq = UNLISTED;
       this.giveUp(request, request.reply() as Response, outcome.failure?.kind ?? 'error');
-      tier.release(request);
+      tier.recycle(request);
     } else {
       this.promote(request);
       tier.returned(request);

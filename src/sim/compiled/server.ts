@@ -183,7 +183,7 @@ export class Server implements Endpoint {
     const origin = request.extras?.origin;
     if (origin !== undefined && request.extras!.courier !== undefined) {
       request.extras!.courier.responded(origin, request);
-      tier.release(request);
+      tier.recycle(request);
       return false;
     }
     if (origin !== undefined) {
@@ -195,7 +195,7 @@ export class Server implements Endpoint {
       if (!result.ok && result.status === 'redirect') node.ctx.redirect(origin, result.to);
       else if (origin.from === this.id) node.ctx.end(origin, result);
       else node.ctx.respond(origin, result);
-      tier.release(request);
+      tier.recycle(request);
       return false;
     }
     this.setAtCallee(request, false);

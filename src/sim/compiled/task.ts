@@ -65,7 +65,7 @@ export class Task extends Job implements Caller {
   /** The result of the last call. */
   private last: Relayed | undefined = undefined;
   /** Whether `last` is a failure that no step has handled. */
-  private isOpen = false;
+  private isFailing = false;
   private value: Json = null;
   private isDegraded = false;
   /** Whether a write may have taken effect. */
@@ -91,7 +91,7 @@ export class Task extends Job implements Caller {
       step = this.entry.first;
     }
     for (; step !== undefined; step = this.resumeAt) {
-      if ((this.isOpen === true || request.extras !== undefined) && step.isStep && this.endsBefore(step))
+      if ((this.isFailing === true || request.extras !== undefined) && step.isStep && this.endsBefore(step))
         break;
       this.resumeAt = step.next;
       if (step.station !== undefined)
@@ -102,6 +102,7 @@ export class Task extends Job implements Caller {
         this.jump(step);
         continue;
       }
+      // The step waits. `Job.run` resumes the task after work, and `answered` or `ended` after a call.
       return;
     }
     this.finish();
@@ -114,7 +115,7 @@ export class Task extends Job implements Caller {
 
   /** A failure that the step does not test, or the deadline, ends the request. */
   private endsBefore({ testsResult }: Instruction): boolean {
-    if (this.isOpen && !testsResult) return true;
+    if (this.isFailing && !testsResult) return true;
     const isLate = this.server.isLate(this.request);
     if (isLate) this.failWith(LATE);
     return isLate;
@@ -122,7 +123,7 @@ export class Task extends Job implements Caller {
 
   private failWith(failure: Relayed): void {
     this.last = failure;
-    this.isOpen = true;
+    this.isFailing = true;
   }
 
   private jump(step: Instruction): void {
@@ -139,7 +140,7 @@ export class Task extends Job implements Caller {
       case 'if failed':
       case 'if no':
         if (last === undefined || last.ok || (last.status === 'no') !== (step.opcode === 'if no')) return;
-        this.isOpen = false;
+        this.isFailing = false;
         this.resumeAt = step.targets[0];
         return;
       case 'choose':
@@ -149,7 +150,7 @@ export class Task extends Job implements Caller {
         this.trunk.counted().reset(step.name);
         return;
       case 'again':
-        if (!this.isOpen && this.trunk.counted().next(step.name) < step.amounts[0]!)
+        if (!this.isFailing && this.trunk.counted().next(step.name) < step.amounts[0]!)
           this.resumeAt = step.targets[0];
     }
   }
@@ -163,14 +164,14 @@ export class Task extends Job implements Caller {
   }
 
   private finish(): void {
-    const { server, request, fork, isOpen } = this;
+    const { server, request, fork, isFailing } = this;
     server.tasks--;
     if (fork !== undefined) {
       if (--fork.open === 0) fork.parent.join(fork.branches);
       return;
     }
-    const outcome = isOpen === true ? this.failure() : this.isDegraded === true ? DEGRADED : OK;
-    const value = isOpen === true ? null : this.value;
+    const outcome = isFailing === true ? this.failure() : this.isDegraded === true ? DEGRADED : OK;
+    const value = isFailing === true ? null : this.value;
     this.release();
     server.respond(request, outcome, value);
   }
@@ -186,7 +187,7 @@ export class Task extends Job implements Caller {
   private release(): void {
     this.value = null;
     this.last = this.counts = this.fork = undefined;
-    this.isOpen = this.isDegraded = this.hasChanged = false;
+    this.isFailing = this.isDegraded = this.hasChanged = false;
     this.end();
   }
 
@@ -273,13 +274,13 @@ export class Task extends Job implements Caller {
     const { value } = branches.at(-1)!;
     let failure: Relayed | undefined;
     for (const branch of branches) {
-      if (branch.isOpen) failure ??= branch.last;
+      if (branch.isFailing) failure ??= branch.last;
       this.hasChanged ||= branch.hasChanged;
       this.isDegraded ||= branch.isDegraded;
       branch.release();
     }
     this.last = failure ?? (value === null ? MISSING : OK);
-    this.isOpen = failure !== undefined;
+    this.isFailing = failure !== undefined;
     if (this.last === OK) this.value = value;
     this.proceed(false);
   }

@@ -126,7 +126,7 @@ export class Tier implements Carrier {
     return request;
   }
 
-  release(request: Request): void {
+  recycle(request: Request): void {
     request.outcome = request.seen = request.identity = request.extras = undefined;
     request.next = this.free;
     this.free = request;
@@ -210,7 +210,7 @@ export class Tier implements Carrier {
     if (!node.plain) this.deliverAsMessage(request, request.server.id, node);
     else {
       if (this.calls.waiting.find(request.id) !== undefined) this.calls.reply(node.id, request.reply());
-      this.release(request);
+      this.recycle(request);
     }
   }
 
@@ -235,7 +235,7 @@ export class Tier implements Carrier {
     ) {
       promote(request);
       this.world.send(from, to, request.message());
-      this.release(request);
+      this.recycle(request);
     } else this.loop.afterLatency(this.latencyOf(from, to, request), request);
   }
 
@@ -265,7 +265,7 @@ export class Tier implements Carrier {
   deliverAsMessage(request: Request, from: NodeId, node: Node): void {
     promote(request);
     this.world.deliver(node, from, this.traced.get(request) ?? request.message());
-    this.release(request);
+    this.recycle(request);
   }
 
   /** The number of packets on their way. */
