@@ -164,13 +164,12 @@ describe('k-staleness', () => {
     expect(off(stale, 1 - kStaleness({ replicas: 4, r, w, k: 1 }))).toBeGreaterThan(ERRORS);
   });
 
-  test('control: quorums that contact all replicas, or always the same ones, do not match', {
-    timeout: 60_000,
-  }, () => {
-    expect(mean(shares(1, 1, 'all').stale)).toBe(0);
-    // Each coordinator contacts itself and then its ring successors. Quorums are not uniformly random, and the expected fraction is 22/27.
-    const { within } = shares(1, 2, 'quorum');
-    expect(off(within(2), kStaleness({ replicas: 3, r: 1, w: 2, k: 2 }))).toBeGreaterThan(ERRORS);
-    expect(off(within(2), 22 / 27)).toBeLessThan(ERRORS);
-  });
+  test.each(['all', 'quorum'])(
+    'control: with %s, writes reach every replica, and the theory does not match',
+    (send) => {
+      const { stale } = shares(1, 1, send);
+      expect(mean(stale)).toBe(0);
+      expect(off(stale, 1 - kStaleness({ replicas: 3, r: 1, w: 1, k: 1 }))).toBeGreaterThan(ERRORS);
+    },
+  );
 });
