@@ -52,7 +52,7 @@ test('a caller keeps to its zone when the group changes its size', () => {
   });
   const servedIn = (from: number, to: number) =>
     distinct(operations.filter(({ at }) => at >= from && at < to).map(({ node }) => node));
-  expect(record.deployments![0]!.windows.at(-1)!.readyMax).toBe(1);
+  expect(record.deployments![0]!.windows.at(-1)).toMatchObject({ readyMax: 1 });
   expect([servedIn(0, 10_000), servedIn(590_000, 600_000)]).toEqual([['api/1', 'api/2'], ['api/1']]);
 });
 
