@@ -8,6 +8,8 @@
 const FIRST_SLOTS = 64;
 /** The array grows to keep at least this many slots for each item. */
 const SLOTS_EACH = 4;
+/** Up to this size, it grows whenever two items meet in a slot. */
+const SMALL = 2048;
 
 const empty = <T>(slots: number) => new Array<T | undefined>(slots).fill(undefined);
 
@@ -42,7 +44,7 @@ export class Waiting<T extends { readonly id: number }> {
 
   private displace(item: T): void {
     this.others.set(item.id, item);
-    if (this.size * SLOTS_EACH <= this.slots.length) return;
+    if (Math.max(SMALL, this.size * SLOTS_EACH) <= this.slots.length) return;
     const slots = empty<T>(2 * this.slots.length);
     for (const each of this.slots) if (each !== undefined) slots[each.id & (slots.length - 1)] = each;
     this.slots = slots;

@@ -11,8 +11,10 @@ import {
   Courier,
   failure,
   itemAt,
+  type MeasureRecorder,
   NodeContext,
   OK,
+  type Op,
   type Outcome,
   promote,
   putAt,
@@ -20,22 +22,47 @@ import {
   type Server,
 } from '../../../src/sim/compiled/index.js';
 import type { Synced } from '../../kit/group-commit.js';
+import { COMMANDS } from '../queue/admin.js';
 import { onReply } from '../queue/channels.js';
-import { journalSynced } from '../queue/journal.js';
-import { forgetEffects } from '../queue/ledger.js';
-import { proceed } from '../queue/node.js';
-import { onRequest } from '../queue/requests.js';
+import { journalSynced, syncJournal } from '../queue/journal.js';
+import { afterChanges, proceed, start } from '../queue/node.js';
+import { propose } from '../queue/propose.js';
+import { messageOf, onRequest } from '../queue/requests.js';
 import type { Ctx, MessageOfKind, Publish, State } from '../queue/types.js';
+import { queue } from '../queue.js';
+import { DirectMessage, DirectMessages, mayBeDirect } from './direct.js';
+import { hasUsualEffects, UsualEffects } from './effects.js';
+
+type Handler = (state: State, message: unknown, ctx: Ctx) => void;
+
+/** The frequent messages and timers whose handlers do not read the items of the queue. */
+const WITHOUT_ITEMS = ['resend', 'watch-consumers', 'pong'];
+
+const admitsAtOnce = ({ storing }: State, { params }: Ctx): boolean =>
+  storing.length < params.publishWindow && params.overflow !== 'block';
 
 export class Broker implements Behaviour {
   private readonly ctx: Ctx;
+  private state = undefined as unknown as State;
+  private usual: UsualEffects | undefined = undefined;
+  private direct: DirectMessages | undefined = undefined;
+  /** The operation of the last request, if that was a publish. */
+  private publishOp: Op | undefined = undefined;
 
   constructor(private readonly server: Server) {
     this.ctx = new BrokerContext(server, this) as unknown as Ctx;
   }
 
-  private get state(): State {
-    return this.server.node.state as State;
+  start(): State {
+    const state = start(this.server.node.ctx);
+    state.journal.isKept = false;
+    this.state = state;
+    if (hasUsualEffects(state, this.ctx)) this.usual = new UsualEffects(this.server, state, this.ctx);
+    if (this.usual !== undefined && mayBeDirect(state.queue, this.ctx.params)) {
+      this.direct = new DirectMessages(state);
+      this.server.tier.loop.onReturn.push(this.promote.bind(this));
+    }
+    return state;
   }
 
   /** A consumer that publishes does so over its connection. */
@@ -56,28 +83,93 @@ export class Broker implements Behaviour {
   receive(request: Request): void {
     const { server } = this;
     if (server.isWatched === false) server.tier.world.observers?.received(server.node, request.shared);
-    this.requested(request.shared as Publish);
+    const { state, ctx } = this;
+    if (request.op !== this.publishOp && !COMMANDS.includes(request.f)) this.publishOp = request.op;
+    if (request.op === this.publishOp && state.waiting.length === 0 && admitsAtOnce(state, ctx))
+      this.publish(request);
+    else {
+      this.promote();
+      onRequest(state, request.shared, ctx);
+    }
     this.catchUp();
   }
 
-  requested(request: Publish): void {
-    onRequest(this.state, request, this.ctx);
+  private publish(request: Request): void {
+    const message = messageOf(request.shared, this.ctx);
+    const direct = this.direct?.publish(message, request);
+    if (direct === undefined) {
+      this.promote();
+      propose(this.state, { kind: 'publish', message }, this.ctx, request.shared);
+    } else if (this.ctx.params.deliverEarly === true) this.usual!.send(direct.consumer.node, message, direct.id);
   }
 
   replied(reply: MessageOfKind<'reply'>): void {
-    onReply(this.state, reply, this.ctx);
+    const { state, direct, ctx } = this;
+    const now = ctx.wallClock();
+    const message = direct?.find(reply.id - state.epoch);
+    const isAck = reply.status === 'ok' && direct?.isCalm(now) === true;
+    if (isAck && message !== undefined && message.request === undefined) direct!.acknowledge(message, now);
+    else {
+      if (!isAck || message !== undefined) this.promote();
+      onReply(state, reply, ctx);
+    }
     this.catchUp();
+  }
+
+  /** Passes a message or a timer to the model's handler. */
+  handle(message: MessageOfKind<string>): void {
+    const { kind } = message;
+    if (!WITHOUT_ITEMS.includes(kind) || !this.direct?.isCalm(this.ctx.wallClock())) this.promote();
+    (queue.on as Record<string, Handler>)[kind]!(this.state, message, kind === 'request' ? this.ctx : this.server.node.ctx);
+  }
+
+  /** Brings the model's state up to date. */
+  promote(): void {
+    this.direct?.promote();
   }
 
   synced(writes: number): void {
     journalSynced(this.state, writes, this.ctx);
-    this.catchUp();
+    if (!this.flush()) this.proceed();
   }
 
   /** Does the work that is due after each event. */
   catchUp(): void {
+    if (this.flush()) afterChanges(this.state, this.ctx);
+    else this.proceed();
+  }
+
+  private proceed(): void {
+    this.promote();
     proceed(this.state, this.ctx);
-    forgetEffects(this.state);
+  }
+
+  /** Does what `flushJournal` does, for as long as the effects are the usual ones. Returns whether nothing else is due. */
+  private flush(): boolean {
+    const { state, usual, ctx } = this;
+    const { journal } = state;
+    const { unsafe } = journal;
+    if (usual === undefined) return false;
+    const safe = ctx.params.confirm === 'memory' ? journal.index : journal.durable;
+    for (let first = unsafe.first; first !== undefined && first.index <= safe; first = unsafe.first) {
+      if (first instanceof DirectMessage && first.isPromoted === false) this.perform(first, usual);
+      else if (!usual.tryPerform(first)) return false;
+      unsafe.shift();
+    }
+    if (journal.writes !== journal.durableWrites) syncJournal(state, ctx);
+    return state.changed.size === 0 && state.waiting.length === 0;
+  }
+
+  private perform(direct: DirectMessage, usual: UsualEffects): void {
+    const { request, message } = direct;
+    if (request === undefined) {
+      usual.acknowledged(message, direct.at);
+      this.direct!.recycle(direct);
+    } else {
+      direct.request = undefined;
+      usual.published(request.shared);
+      usual.delivered(direct.consumer.node, message, direct.id);
+    }
   }
 
   needsIdentity(): boolean {
@@ -89,6 +181,7 @@ class BrokerContext extends NodeContext {
   private readonly couriers = byIndex<Courier>();
   /** The last write of the sync that `syncEnd` stands for, or 0. */
   private syncing = 0;
+  private syncTimes: MeasureRecorder | undefined = undefined;
   private readonly syncEnd = new Action(this.endSync.bind(this));
 
   constructor(
@@ -146,7 +239,10 @@ class BrokerContext extends NodeContext {
       return;
     }
     const time = node.disk.startSync(tier.loop.now) - tier.loop.now;
-    if (time > 0) tier.world.recorder.duration(node.group.name, 'disk sync', time);
+    if (time > 0) {
+      this.syncTimes ??= tier.world.recorder.durations(node.group.name, 'disk sync');
+      this.syncTimes.add(tier.loop.now, time);
+    }
     this.syncing = (done as Synced).writes;
     tier.loop.after(time, this.syncEnd);
   }

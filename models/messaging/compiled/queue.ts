@@ -1,11 +1,9 @@
 /** The queue in a compiled run. A cluster, and a broker that a fault may affect, run unchanged. */
 
-import { isEmpty, type LoweredGroup, type Lowering } from '../../../src/sim/compiled/index.js';
+import { isEmpty, type LoweredGroup, type Lowering, type Server } from '../../../src/sim/compiled/index.js';
 import { isPlainLag } from '../plugin/observer.js';
 import { publish } from '../plugin/publish.js';
 import { monitor } from '../queue/measures.js';
-import { start } from '../queue/node.js';
-import type { Publish } from '../queue/types.js';
 import { queue } from '../queue.js';
 import { Broker } from './broker.js';
 
@@ -21,17 +19,16 @@ const STORAGE = ['like', 'deduplicate', 'deduplicateBy', 'confirm', 'deliverEarl
 const CLUSTER = ['replication', 'nodeTimeout', 'partitionHandling', 'connectTo', 'defect'];
 const ELECTIONS = ['electionTimeout', 'heartbeat', 'preVote', 'electionAfterCrash'];
 
+const handle = ({ behaviour }: Server, message: never) => (behaviour as Broker).handle(message);
+
 /** One node that never restarts cannot lose a message, and never reads its journal. */
 const undisturbed: LoweredGroup = {
   behaviourOf: (server) => new Broker(server),
-  init({ node }) {
-    const state = start(node.ctx);
-    state.journal.isKept = false;
-    return state;
-  },
+  init: ({ behaviour }) => (behaviour as Broker).start(),
   monitor: (group) => monitor(group, false),
   after: ({ behaviour }) => (behaviour as Broker).catchUp(),
-  on: { request: ({ behaviour }, request: Publish) => (behaviour as Broker).requested(request) },
+  beforeGauge: ({ behaviour }) => (behaviour as Broker).promote(),
+  on: Object.fromEntries(Object.keys(queue.on).map((kind) => [kind, handle])),
 };
 
 export const queueLowering: Lowering = {

@@ -78,6 +78,7 @@ class Deliveries implements Observation<readonly Flow[]> {
   /** For each group, how often a key took effect again. It is counted only if an expectation forbids duplicates. */
   private readonly ignoredKeys: Map<string, number> | undefined;
   private position = 0;
+  private free: Sent | undefined = undefined;
   /**
    * A request counts as lost if it has not arrived after this much time without faults. The limit grows with the
    * observed delays.
@@ -117,11 +118,21 @@ class Deliveries implements Observation<readonly Flow[]> {
   received(node: Node, { id }: Request): void {
     const open = this.open.find(id);
     if (open?.receiver !== node) return;
-    const seen = open instanceof Sent && open.receipts === 0 ? open : this.seen(id)!;
-    const transfer = seen instanceof Sent ? seen : seen.transfer;
-    transfer.receipts++;
+    if (open instanceof Sent && open.receipts === 0) {
+      open.receipts = 1;
+      open.incarnation = node.incarnation;
+      this.arrivedFrom(open);
+      return;
+    }
+    const seen = this.seen(id)!;
+    seen.transfer.receipts++;
     seen.incarnation = node.incarnation;
-    this.transitMax = Math.max(this.transitMax, 2 * (this.run.now() - transfer.sent.at));
+    this.arrivedFrom(seen.transfer.sent);
+  }
+
+  private arrivedFrom(sent: Moment): void {
+    const limit = 2 * (this.run.now() - sent.at);
+    if (limit > this.transitMax) this.transitMax = limit;
   }
 
   emitted(node: Node, channel: Channel<unknown>, event: unknown): void {
@@ -205,10 +216,30 @@ class Deliveries implements Observation<readonly Flow[]> {
       return;
     // Use the id of the producer's operation. Without idempotency keys, each attempt has a different operation seed,
     // although the producer intends to send one message.
-    const messageId =
-      deliverySlot.of(request)?.id ?? this.run.operationSeedOf(sender.id, id) ?? operationSeed;
-    const sent = new Sent(request, sender, receiver, messageId, this.now());
-    if (this.followsCalls || isDelivery === isPublish || !this.defer(sent, isDelivery)) this.track(sent);
+    const sent = this.take(request, sender, receiver);
+    sent.messageId = deliverySlot.of(request)?.id ?? this.run.operationSeedOf(sender.id, id) ?? operationSeed;
+    if (!this.followsCalls && isDelivery !== isPublish && this.defer(sent, isDelivery)) return;
+    this.track(sent);
+    this.recycle(sent);
+  }
+
+  private take(request: Request, sender: Node, receiver: Node): Sent {
+    const sent = this.free ?? new Sent(request, sender, receiver);
+    this.free = sent.nextFree;
+    sent.request = request;
+    sent.sender = sender;
+    sent.receiver = receiver;
+    sent.id = request.id;
+    sent.at = this.run.now();
+    sent.position = this.position++;
+    sent.receipts = 0;
+    sent.incarnation = -1;
+    return sent;
+  }
+
+  private recycle(sent: Sent): void {
+    sent.nextFree = this.free;
+    this.free = sent;
   }
 
   /** Nearly all first publishes and first deliveries succeed, and can then be packed without ever having an entry. */
@@ -233,7 +264,7 @@ class Deliveries implements Observation<readonly Flow[]> {
   }
 
   private packDeferred(open: Sent): void {
-    const { request, sender, receiver, sent, entries, place, packedAt } = open;
+    const { request, sender, receiver, entries, place, packedAt } = open;
     const { packer } = this;
     const index = packedAt ?? packer.begin(request, this.topicOf(receiver, request));
     packer.write(
@@ -241,11 +272,12 @@ class Deliveries implements Observation<readonly Flow[]> {
       packedAt === undefined ? 0 : 1,
       this.numberOf(sender),
       this.numberOf(receiver),
-      sent,
+      open,
       this.now(),
     );
     entries!.values[place] = index;
     this.open.remove(open);
+    this.recycle(open);
   }
 
   private numberOf(node: Node): number {
@@ -263,6 +295,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     const seen = this.track(open);
     seen.transfer.receipts = open.receipts;
     seen.incarnation = open.incarnation;
+    this.recycle(open);
     return seen;
   }
 
@@ -270,7 +303,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     return parent === undefined || !this.followsCalls ? undefined : this.seen(parent);
   }
 
-  private track({ request, sender, receiver, messageId, sent }: Sent): Seen {
+  private track({ request, sender, receiver, messageId, at, position }: Sent): Seen {
     const { id, f, operationSeed } = request;
     const delivery = deliverySlot.of(request);
     const parent = this.parentOf(request);
@@ -280,7 +313,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     const delivered = isDelivery ? this.entry(sender.group, request, messageId, messageId) : undefined;
     const isEffect = parent?.isDelivery === true && !this.run.kinds.isRead(f);
     if (isEffect) parent.transfer.effects ??= [];
-    const transfer = transferOf(sender, receiver, sent, delivery?.redelivered === true);
+    const transfer = transferOf(sender, receiver, { at, position }, delivery?.redelivered === true);
     const name = parent === undefined ? '' : `${receiver.group.name}.${f}`;
     const changes = !isDelivery && !isInternal && parent?.cause !== undefined && !this.run.kinds.isRead(f);
     const effects = isEffect
@@ -370,7 +403,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     const entries = this.entries.get(group);
     const known = entries?.get(id);
     if (known instanceof Sent) {
-      this.seen(known.request.id);
+      this.seen(known.id);
       return this.find(group, id);
     }
     if (typeof known !== 'number') return known;

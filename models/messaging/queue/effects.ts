@@ -7,7 +7,7 @@ import { countEffect } from './ledger.js';
 import type { Deliver, Effect, StoredMessage } from './machine/commands.js';
 import { waitsForSlot } from './machine/dispatch.js';
 import { apply } from './machine.js';
-import { measureAge, measureLength, measureUnfinished } from './measures.js';
+import { longestOf, measureAge, measureUnfinished } from './measures.js';
 import { countEffects } from './meters.js';
 import type { Ctx, Entry, Publish, State } from './types.js';
 
@@ -22,7 +22,7 @@ export function applyEntry(state: State, { command, at }: Entry, ctx: Ctx): read
   if (command.kind === 'credit') state.changed.add(command.consumer);
   if (command.kind === 'settle' && state.unsettled.size > 0) state.unsettled.delete(command.receipt.tag);
   for (const effect of effects) {
-    state.applied.push(effect);
+    if (state.journal.isKept) state.applied.push(effect);
     countEffect(state.queue, effect);
     if (effect.kind === 'channel') state.changed.add(effect.consumer);
     else if (effect.kind === 'dropped')
@@ -54,9 +54,9 @@ export function perform(state: State, entry: Entry, effects: readonly Effect[], 
     if (kind === 'acked') measureAge(ctx, 'done', state.queue, effect.message, entry.at);
     else if (kind === 'discarded') measureUnfinished(ctx, state.queue, effect.message, effect.wasDelivered);
     else if (kind === 'published') {
-      measureLength(ctx, state.queue);
+      ctx.measure('length', longestOf(state.queue));
       if (waitsForSlot(state.queue)) ctx.count(WAITED);
-      state.confirmed.push(effect.message);
+      if (state.journal.isKept) state.confirmed.push(effect.message);
     } else if (kind === 'dead-lettered') sendDeadLetter(state, effect.number, ctx);
     else if (kind === 'deduplicated') ctx.sometimes('a repeated publish is recognised');
     else if (kind === 'refused') isRefused = true;
@@ -96,7 +96,7 @@ export function sendDeadLetter({ queue, epoch, deadTarget }: State, number: numb
  * Builds the request for a delivery. Each delivery has a separate session, so a store behind the consumer treats a
  * redelivery as new work.
  */
-const requestOf = (
+export const requestOf = (
   message: StoredMessage,
   id: number,
   redelivered: boolean,

@@ -82,8 +82,12 @@ export function flushJournal(state: State, ctx: Ctx): void {
     perform(state, entry, effects, ctx);
     if (!deliverEarly) deliverAll(state, effects, ctx);
   }
+  syncJournal(state, ctx);
+}
+
+export function syncJournal({ journal, epoch }: State, ctx: Ctx): void {
   if (!startSync(journal, ctx)) return;
-  journal.syncingEpoch = state.epoch;
+  journal.syncingEpoch = epoch;
   journal.syncingIndex = journal.index;
 }
 

@@ -94,10 +94,11 @@ export function measureUnfinished(
   if (!wasDelivered) measureAge(to, 'wait', queue, message, Infinity);
 }
 
-export function measureLength(to: Recorder, queue: Queue): void {
+/** The length of the longest subscription. */
+export function longestOf(queue: Queue): number {
   let length = 0;
   for (const subscription of queue.subscriptions) length = Math.max(length, lengthOf(queue, subscription));
-  to.measure('length', length);
+  return length;
 }
 
 /**

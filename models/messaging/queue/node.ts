@@ -93,6 +93,11 @@ export function proceed(state: State, ctx: Ctx): void {
     else if (canAdmit(state, ctx)) admit(state, ctx);
     else break;
   }
+  afterChanges(state, ctx);
+}
+
+/** Reports the lengths of the queue, and sets the timer for what is due next in it. */
+export function afterChanges(state: State, ctx: Ctx): void {
   if (state.meters) reportLengths(state.meters, state.role === 'leader' ? state.queue : undefined);
   if (state.role !== 'leader') return;
   const due = dueAt(state.queue);

@@ -37,7 +37,7 @@ export function admit(state: State, ctx: Ctx): void {
   } else propose(state, { kind: 'publish', message }, ctx, request);
 }
 
-function messageOf(
+export function messageOf(
   { operationSeed, f, key = null, value = null, priority = 0, diedIn }: Publish,
   ctx: Ctx,
 ): StoredMessage {

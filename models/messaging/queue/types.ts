@@ -73,11 +73,13 @@ export interface Journal extends GroupCommit {
   /** For each mirror of this primary, the mirror's epoch and its number of durable entries. */
   readonly mirrors: Map<NodeId, { readonly epoch: number; durable: number }>;
   /** The effects that are delayed until their entry is stored as `confirm` requires. */
-  readonly unsafe: Fifo<{
-    readonly index: number;
-    readonly entry: Entry;
-    readonly effects: readonly Effect[];
-  }>;
+  readonly unsafe: Fifo<Unsafe>;
+}
+
+export interface Unsafe {
+  readonly index: number;
+  readonly entry: Entry;
+  readonly effects: readonly Effect[];
 }
 
 export interface State {

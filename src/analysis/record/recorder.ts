@@ -126,10 +126,15 @@ export class SeriesRecorder implements Timeline {
 
   /** Records a duration that no model declares. */
   duration(group: string, name: string, value: Duration): void {
+    this.durations(group, name).add(this.clock.now, value);
+  }
+
+  /** Returns the series of such durations, and creates it on first use. */
+  durations(group: string, name: string): MeasureRecorder {
     const own = this.undeclared.get(group) ?? put(this.undeclared, group, new Map<string, MeasureRecorder>());
-    const measure =
-      own.get(name) ?? put(own, name, this.measure({ group, name, description: name, unit: 'duration' }));
-    measure.add(this.clock.now, value);
+    return (
+      own.get(name) ?? put(own, name, this.measure({ group, name, description: name, unit: 'duration' }))
+    );
   }
 
   counter(node: string, name: string): CounterRecorder {

@@ -81,7 +81,7 @@ export class Courier {
     const trip = this.free ?? new Trip(this);
     this.free = trip.nextFree;
     trip.message = message;
-    loop.after(last.at - loop.now, trip.arrival);
+    loop.afterLatency(last.at - loop.now, trip.arrival);
   }
 
   arrived(trip: Trip): void {

@@ -18,6 +18,20 @@ interface HostedGroup {
 
 const newTask = (server: Server, request: Request) => new Task(server, request);
 
+const gaugesAfter = (prepare: (ctx: { self: number }) => void, { gauges = {} }: AnyModel): typeof gauges =>
+  Object.fromEntries(
+    Object.entries(gauges).map(([name, gauge]) => [
+      name,
+      {
+        ...gauge,
+        read(state, ctx, consumers) {
+          if (state !== undefined) prepare(ctx);
+          return gauge.read(state, ctx, consumers);
+        },
+      },
+    ]),
+  );
+
 export class Host {
   private readonly groups = new Map<string, LoweredGroup>();
 
@@ -34,7 +48,7 @@ export class Host {
     const lowered = lower?.(params, use);
     if (lowered === undefined) return model;
     const { tier } = this;
-    const { behaviourOf, monitor, init, after, on = {} } = put(this.groups, name, lowered);
+    const { behaviourOf, monitor, init, after, beforeGauge, on = {} } = put(this.groups, name, lowered);
     const isBilled = (price?.request ?? price?.execution) !== undefined;
     const serverOf = ({ self }: { readonly self: number }) => tier.servers[self] as Server;
     const handlers = Object.entries(on).map(([kind, handle]) => [
@@ -45,6 +59,7 @@ export class Host {
       ...model,
       ...(monitor && { monitor }),
       ...(after && { after: (_state, ctx) => after(serverOf(ctx)) }),
+      ...(beforeGauge && { gauges: gaugesAfter((ctx) => beforeGauge(serverOf(ctx)), model) }),
       init(durable, ctx, prepared) {
         while (tier.servers.length < tier.world.nodes.length) tier.servers.push(undefined);
         tier.servers[ctx.self] ??= new Server(

@@ -4,6 +4,7 @@
  * docs/contributing/compiled-tier.md follows a request through it.
  */
 
+export type { MeasureRecorder } from '../../analysis/record/measure.js';
 export { objectList, put, withField } from '../../kernel/collect.js';
 export { isZero } from '../../language/distributions/index.js';
 export type { Response } from '../calls/outgoing.js';

@@ -47,6 +47,8 @@ export class Loop extends Kernel {
   private epochEnd: Instant = Number.NEGATIVE_INFINITY;
   /** These are flushed before a cell ends, before an event of the kernel, and before the loop returns. */
   readonly tallies = objectList<{ flush(): void }>();
+  /** These are called before the loop returns, after which the state of any model may be read. */
+  readonly onReturn = objectList<() => void>();
   private timeline: Timeline | undefined = undefined;
   /** A list of messages that arrive in the order in which they were sent, as all do if the latency is constant. */
   private firstInOrder: Event | undefined = undefined;
@@ -151,6 +153,7 @@ export class Loop extends Kernel {
       return this.runEvents(until, this.events + maxEvents);
     } finally {
       this.flush();
+      for (const each of this.onReturn) each();
     }
   }
 

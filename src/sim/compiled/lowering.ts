@@ -46,6 +46,8 @@ export interface LoweredGroup extends Partial<Pick<AnyModel, 'monitor'>> {
   readonly generalStations?: readonly string[];
   init?(server: Server, durable: unknown, prepared: unknown): unknown;
   after?(server: Server): void;
+  /** Called before a gauge of the model reads its state. */
+  beforeGauge?(server: Server): void;
   readonly on?: Readonly<Record<string, (server: Server, message: never) => void>>;
 }
 

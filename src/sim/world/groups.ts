@@ -8,6 +8,7 @@ import { objectList } from '../../kernel/collect.js';
 import type { Stream } from '../../kernel/random.js';
 import { type Distribution, isZero, quantile } from '../../language/distributions/index.js';
 import { FIRST_VERSION } from '../../model/control-plane.js';
+import { enqueues } from '../../model/extensions.js';
 import type { NodeId } from '../../model/message.js';
 import type { AnyModel } from '../../model/model.js';
 import type { OperationKinds } from '../../model/operations.js';
@@ -65,6 +66,7 @@ export function createGroup(
     model,
     handlers: model === undefined ? objectList() : handlersOf(model, world.kinds),
     hasClasses: world.byOperation && model?.resources !== undefined,
+    enqueues: enqueues.of(model) === true,
     monitor,
     checked,
     onCrash: options.disk?.onCrash ?? 'lose',

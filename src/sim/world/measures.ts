@@ -68,6 +68,19 @@ export class Reporter {
     return countsOutcomes;
   }
 
+  /** Like `MeasureRegistry.report`, for an `elapsed` measure with these options. */
+  reportElapsed(value: Duration, key: MeasureOptions['key'], message: MeasureOptions['message']): void {
+    const { registry, measure } = this;
+    const { series } = measure;
+    const { now } = this.clock;
+    if (!registry.isPlain || now < measure.changedAt || !(value <= now)) {
+      registry.report(series.identity.group, series.identity.name, value, { key, message });
+      return;
+    }
+    registry.checksum = (registry.checksum + hashOfNumber(value)) | 0;
+    series.add(now - value, value, 1, key);
+  }
+
   /** Records the value of work that began at `since`. It does not count in the run's digest. */
   noteSince(since: Instant, value: number): void {
     this.measure.hasStarts = true;
@@ -120,6 +133,11 @@ export class MeasureRegistry {
 
   get isReading(): boolean {
     return this.reading !== undefined;
+  }
+
+  /** Whether a value goes nowhere but into the series of its measure. */
+  get isPlain(): boolean {
+    return this.taps === undefined && this.onMessage === undefined && this.keyClasses.names.length === 0;
   }
 
   /** Like {@link note}, for a value that is reported whatever the expectations are. It counts in the run's digest. */

@@ -40,6 +40,8 @@ export interface Group {
   readonly handlers: CompiledHandler[];
   /** Whether its resources measure each operation separately. */
   readonly hasClasses: boolean;
+  /** Whether its model has the trait `enqueues`. */
+  readonly enqueues: boolean;
   // biome-ignore lint/suspicious/noExplicitAny: each group has its own model's state
   monitor: Monitor<any> | undefined;
   /** How often each rule of the model was checked. */

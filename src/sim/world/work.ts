@@ -8,11 +8,10 @@
 
 import type { FlowRecorder } from '../../analysis/record/flow.js';
 import type { Gauge } from '../../analysis/record/gauge.js';
-import { put } from '../../kernel/collect.js';
+import { objectList, put } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
 import { Waiting } from '../../kernel/waiting.js';
 import { isSuccess } from '../../model/control-plane.js';
-import { enqueues } from '../../model/extensions.js';
 import { type CallResult, CONNECT, type Reply, type Request, unknownOutcome } from '../../model/message.js';
 import type { WorldCore } from './core.js';
 import type { FailBy, Node } from './node.js';
@@ -52,7 +51,8 @@ export class Work {
 
   /** The uptime and the requests of each node, by its id. */
   private readonly gauges: (Gauge | undefined)[] = [];
-  private readonly flows = new Map<string, FlowRecorder>();
+  /** The flow of each consumer's group, by the id of the node. */
+  private readonly flows = objectList<FlowRecorder | undefined>();
   private readonly edges = new Map<Node['group'], Map<Node['group'], FlowRecorder>>();
   /** The work of consumers that is in progress: deliveries, and what nodes have begun themselves. */
   private readonly deliveries = new Waiting<Job>();
@@ -182,7 +182,7 @@ export class Work {
   private beginJob(node: Node, { id }: Request, count: number): Job {
     const since = this.world.recorder.clock.now;
     const flow = this.flowOf(node);
-    flow.count(since, 'due', count);
+    flow.current().due += count;
     return { id, node, flow, since, count };
   }
 
@@ -205,8 +205,11 @@ export class Work {
     if (job !== undefined && this.ownJobs.delete(request)) endJob(job, error);
   }
 
-  private flowOf({ group: { name } }: Node): FlowRecorder {
-    return this.flows.get(name) ?? put(this.flows, name, this.world.recorder.flow('consumer', name));
+  private flowOf({ id, group }: Node): FlowRecorder {
+    const { flows } = this;
+    while (flows.length <= id) flows.push(undefined);
+    flows[id] ??= this.world.recorder.flow('consumer', group.name);
+    return flows[id];
   }
 
   private isCountedDelivery(node: Node, request: Request): boolean {
@@ -242,8 +245,7 @@ function endJob({ flow, since, count }: Job, error: string | undefined): void {
 const isDelivery = ({ parent, meta }: Request): boolean =>
   parent === undefined && meta?.operationSeed !== undefined;
 
-const isConsumed = ({ group }: Node, request: Request): boolean =>
-  isDelivery(request) && enqueues.of(group.model) !== true;
+const isConsumed = ({ group }: Node, request: Request): boolean => isDelivery(request) && !group.enqueues;
 
 /** A negative response is an answer for a caller, but it rejects a message, which is then not processed. */
 const outcomeOf = (request: Request, status: Reply['status']): Reply['status'] =>

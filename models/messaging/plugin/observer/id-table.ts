@@ -4,7 +4,8 @@ import { objectList } from '../../../../src/model/index.js';
 
 export class IdTable<Value> {
   /**
-   * @param slots a hash table with linear probing, which is at most half full. It holds positions in the lists, plus 1.
+   * @param slots a hash table with linear probing, which is at most half full. The low bits of a slot hold a position
+   * in the lists, plus 1. The others hold bits of the id's hash, so that a search rarely reads another id.
    */
   constructor(
     readonly values = objectList<Value>(),
@@ -13,7 +14,7 @@ export class IdTable<Value> {
   ) {}
 
   get(id: number): Value | undefined {
-    const position = this.slots[this.slotOf(id)]!;
+    const position = this.slots[this.slotOf(id)]! & (this.slots.length - 1);
     return position === 0 ? undefined : this.values[position - 1];
   }
 
@@ -25,8 +26,9 @@ export class IdTable<Value> {
   placeOf(id: number): number {
     const { ids } = this;
     const slot = this.slotOf(id);
-    if (this.slots[slot] !== 0) return this.slots[slot]! - 1;
-    this.slots[slot] = ids.push(id);
+    const mask = this.slots.length - 1;
+    if (this.slots[slot] !== 0) return (this.slots[slot]! & mask) - 1;
+    this.slots[slot] = (hashOf(id) & ~mask) | ids.push(id);
     this.values.push(undefined as Value);
     if (2 * ids.length > this.slots.length) this.grow();
     return ids.length - 1;
@@ -35,7 +37,8 @@ export class IdTable<Value> {
   private grow(): void {
     const { ids } = this;
     this.slots = new Int32Array(2 * this.slots.length);
-    for (let i = 0; i < ids.length; i++) this.slots[this.slotOf(ids[i]!)] = i + 1;
+    const mask = this.slots.length - 1;
+    for (let i = 0; i < ids.length; i++) this.slots[this.slotOf(ids[i]!)] = (hashOf(ids[i]!) & ~mask) | (i + 1);
   }
 
   /** The same ids with other values, for reading only. */
@@ -46,8 +49,15 @@ export class IdTable<Value> {
   private slotOf(id: number): number {
     const { slots, ids } = this;
     const mask = slots.length - 1;
-    let slot = Math.imul(id ^ (id / 2 ** 32), 0x9e3779b1) >>> Math.clz32(mask);
-    while (slots[slot] !== 0 && ids[slots[slot]! - 1] !== id) slot = (slot + 1) & mask;
-    return slot;
+    const hash = hashOf(id);
+    for (let slot = hash & mask; ; slot = (slot + 1) & mask) {
+      const held = slots[slot]!;
+      if (held === 0 || (((held ^ hash) & ~mask) === 0 && ids[(held & mask) - 1] === id)) return slot;
+    }
   }
+}
+
+function hashOf(id: number): number {
+  const hash = Math.imul(id ^ (id / 2 ** 32), 0x9e3779b1);
+  return hash ^ (hash >>> 15);
 }

@@ -1,7 +1,7 @@
 /** The types of the state that the delivery observer keeps during a run. */
 
 import type { Drop, MessageHistory, Moment, Transfer } from '../../../../src/analysis/toolkit.js';
-import type { Request } from '../../../../src/model/index.js';
+import type { Instant, Request } from '../../../../src/model/index.js';
 import type { ObservedNode as Node } from '../../../../src/plugin.js';
 import type { IdTable } from './id-table.js';
 
@@ -30,9 +30,12 @@ export type Entries = IdTable<Entry | number>;
 /** During the run, a message may also be its only open transfer. */
 export type OpenEntries = IdTable<Entry | number | Sent | undefined>;
 
-/** A request as it was sent. */
-export class Sent {
-  readonly id: number;
+/** A request, and the moment at which it was sent. The object is used again. */
+export class Sent implements Moment {
+  id = -0;
+  messageId = -0;
+  at: Instant = -0;
+  position = 0;
   /** The other fields apply for as long as it is deferred, which means that it has no {@link Seen}. */
   entries: OpenEntries | undefined = undefined;
   /** That of its message in `entries`. */
@@ -41,16 +44,13 @@ export class Sent {
   packedAt: number | undefined = undefined;
   receipts = 0;
   incarnation = -1;
+  nextFree: Sent | undefined = undefined;
 
   constructor(
-    readonly request: Request,
-    readonly sender: Node,
-    readonly receiver: Node,
-    readonly messageId: number,
-    readonly sent: Moment,
-  ) {
-    this.id = request.id;
-  }
+    public request: Request,
+    public sender: Node,
+    public receiver: Node,
+  ) {}
 }
 
 /** A request that is waiting for its response. */

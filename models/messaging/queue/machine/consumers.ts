@@ -6,7 +6,7 @@ import { remove } from './heap.js';
 import { finish, kill, makeReady } from './items.js';
 import { dispatchWithinLimit } from './overflow.js';
 import { retry, takeBack } from './redelivery.js';
-import type { Consumer, Item, Queue } from './state.js';
+import type { Consumer, Item, Queue, Subscription } from './state.js';
 
 export const isSameChannel = (a: Channel | undefined, b: Channel | undefined): boolean =>
   a?.epoch === b?.epoch && a?.incarnation === b?.incarnation;
@@ -26,6 +26,7 @@ export function join(queue: Queue, node: NodeId, channel: Channel): void {
     prefetch,
     channel,
     outstanding: new Map(),
+    taken: 0,
     credit: 0,
     inTurn: false,
     respondedAt: queue.now,
@@ -43,7 +44,7 @@ export function leave(queue: Queue, nodes: readonly NodeId[]): void {
   for (const consumer of leaving) {
     const subscription = queue.subscriptions[consumer.subscription]!;
     const { consumers } = subscription;
-    subscription.taken -= consumer.outstanding.size;
+    subscription.taken -= consumer.taken;
     consumer.credit = 0;
     updateTurn(queue, consumer);
     remove(queue.timers, consumer);
@@ -83,12 +84,16 @@ export function settle(queue: Queue, receipt: Receipt, verdict: Verdict): void {
       queue.effects.push({ kind: 'acked', message: item.message, subscription: item.subscription });
     }
   }
-  if (consumer?.outstanding.delete(receipt.tag)) {
-    subscription.taken--;
-    consumer.respondedAt = queue.now;
-    updateTurn(queue, consumer);
-  }
+  if (consumer?.outstanding.delete(receipt.tag)) vacate(queue, subscription, consumer);
   dispatchWithinLimit(queue, subscription);
+}
+
+/** A consumer has responded to a delivery. */
+export function vacate(queue: Queue, subscription: Subscription, consumer: Consumer): void {
+  subscription.taken--;
+  consumer.taken--;
+  consumer.respondedAt = queue.now;
+  updateTurn(queue, consumer);
 }
 
 export function renew(queue: Queue, { subscription, position, tag }: Receipt): void {

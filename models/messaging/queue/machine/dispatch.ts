@@ -1,5 +1,6 @@
 /** Delivers ready messages to consumers with free capacity, and expires messages at the head of the queue. */
-import { type Instant, SECOND } from '../../../../src/model/index.js';
+import { type Duration, type Instant, SECOND } from '../../../../src/model/index.js';
+import type { Params } from '../params.js';
 import { insert, remove } from './heap.js';
 import { detach, finish, kill, promoteDue } from './items.js';
 import { advance, groupOf, spendTurn } from './keys.js';
@@ -39,7 +40,8 @@ function nextItem({ setup }: Queue, { ready, unacked, returned }: Subscription):
   return returned > 0 ? ready.find(({ deliveries }) => deliveries > 0) : undefined;
 }
 
-function takeTurn(queue: Queue, { turn, consumers }: Subscription): Consumer | undefined {
+/** Chooses the consumer of the next delivery. */
+export function takeTurn(queue: Queue, { turn, consumers }: Subscription): Consumer | undefined {
   while (turn.length > 0 && !hasRoom(turn[0]!)) turn.shift()!.inTurn = false;
   if (turn.length === 0) return undefined;
   const { dispatch } = queue.setup.params;
@@ -50,7 +52,7 @@ function takeTurn(queue: Queue, { turn, consumers }: Subscription): Consumer | u
     queue.randomState = (Math.imul(queue.randomState, 1664525) + 1013904223) >>> 0;
     return turn.splice(Math.floor((queue.randomState / 2 ** 32) * turn.length), 1)[0];
   }
-  const active = consumers.find(({ credit, outstanding }) => credit > 0 || outstanding.size > 0)!;
+  const active = consumers.find(({ credit, taken }) => credit > 0 || taken > 0)!;
   return active.inTurn ? turn.splice(turn.indexOf(active), 1)[0] : undefined;
 }
 
@@ -60,11 +62,10 @@ export const waitsForSlot = ({ subscriptions, setup }: Queue): boolean =>
     ({ ready, unacked, consumers }) =>
       ready.length > 0 &&
       unacked < setup.params.maxUnacked &&
-      consumers.some(({ outstanding, prefetch }) => outstanding.size >= prefetch),
+      consumers.some(({ taken, prefetch }) => taken >= prefetch),
   );
 
-const hasRoom = ({ credit, outstanding, prefetch }: Consumer): boolean =>
-  credit > 0 && outstanding.size < prefetch;
+const hasRoom = ({ credit, taken, prefetch }: Consumer): boolean => credit > 0 && taken < prefetch;
 
 /**
  * Updates the list of consumers that wait for a message. A consumer that regains capacity is appended. A consumer at
@@ -80,7 +81,7 @@ export function updateTurn(queue: Queue, consumer: Consumer): void {
 }
 
 function deliver(queue: Queue, subscription: Subscription, item: Item, consumer: Consumer): void {
-  const { ack, onTimeout, checkEvery, maxUnackedPerKey } = queue.setup.params;
+  const { ack, maxUnackedPerKey } = queue.setup.params;
   const { message, position, redelivered } = item;
   const { node, channel, outstanding } = consumer;
   if (subscription.due.length > 0) promoteDue(queue, subscription);
@@ -99,17 +100,31 @@ function deliver(queue: Queue, subscription: Subscription, item: Item, consumer:
   spendTurn(queue, subscription, item);
   if (ack === 'auto') finish(queue, item);
   else {
-    if (onTimeout === 'disconnect' && outstanding.size === 0 && queue.now - consumer.respondedAt > IDLE)
-      checkAt(queue, consumer, queue.now + checkEvery);
     detach(queue, item);
-    if (item.deliveries++ === 0) subscription.unacked++;
-    item.redelivered = true;
-    item.tag = tag;
-    item.deliveredAt = queue.now;
-    hold(queue, item);
+    if (item.deliveries === 0) subscription.unacked++;
+    markDelivered(queue, item, tag, queue.now);
     if (maxUnackedPerKey < Infinity) groupOf(subscription, item).held++;
     advance(queue, item);
     outstanding.set(tag, position);
+  }
+  occupy(queue, subscription, consumer);
+}
+
+export function markDelivered(queue: Queue, item: Item, tag: number, at: Instant): void {
+  item.deliveries++;
+  item.redelivered = true;
+  item.tag = tag;
+  item.deliveredAt = at;
+  hold(queue, item, at);
+}
+
+/** A consumer gets a delivery. */
+export function occupy(queue: Queue, subscription: Subscription, consumer: Consumer): void {
+  const { ack, onTimeout, checkEvery } = queue.setup.params;
+  if (ack !== 'auto') {
+    if (onTimeout === 'disconnect' && consumer.taken === 0 && queue.now - consumer.respondedAt > IDLE)
+      checkAt(queue, consumer, queue.now + checkEvery);
+    consumer.taken++;
     subscription.taken++;
   }
   consumer.credit--;
@@ -118,15 +133,18 @@ function deliver(queue: Queue, subscription: Subscription, item: Item, consumer:
 }
 
 /** Starts or restarts the timeout of the item's delivery. */
-export function hold(queue: Queue, item: Item): void {
-  const { visibilityTimeout, visibilityTimeouts: list, onTimeout } = queue.setup.params;
+export function hold(queue: Queue, item: Item, at = queue.now): void {
+  const { params } = queue.setup;
   remove(queue.timers, item);
   item.status = 'held';
   item.suspect = false;
-  item.deadline =
-    queue.now + (list.length === 0 ? visibilityTimeout : list[Math.min(item.deliveries, list.length) - 1]!);
-  if (onTimeout === 'redeliver') insert(queue.timers, item, item.deadline, item.position);
+  item.deadline = at + timeoutOf(params, item.deliveries);
+  if (params.onTimeout === 'redeliver') insert(queue.timers, item, item.deadline, item.position);
 }
+
+/** The timeout of the delivery with this number, from 1. */
+export const timeoutOf = ({ visibilityTimeout, visibilityTimeouts: list }: Params, delivery: number): Duration =>
+  list.length === 0 ? visibilityTimeout : list[Math.min(delivery, list.length) - 1]!;
 
 export function checkAt(queue: Queue, consumer: Consumer, at: Instant): void {
   remove(queue.timers, consumer);

@@ -21,8 +21,12 @@ const RANKS = {
   last: (n: number) => n + FAR,
 };
 
-export function add(queue: Queue, subscription: Subscription, message: StoredMessage): void {
-  const position = ++queue.counter;
+export function createItem(
+  queue: Queue,
+  subscription: Subscription,
+  message: StoredMessage,
+  position: number,
+): Item {
   const item: Item = {
     kind: 'item',
     major: 0,
@@ -43,6 +47,11 @@ export function add(queue: Queue, subscription: Subscription, message: StoredMes
     suspect: false,
   };
   subscription.items.set(position, item);
+  return item;
+}
+
+export function add(queue: Queue, subscription: Subscription, message: StoredMessage): void {
+  const item = createItem(queue, subscription, message, ++queue.counter);
   if (queue.setup.params.ordering === 'key') {
     const isFirst = !subscription.groups.has(keyInData(message.key));
     const group = groupOf(subscription, item);

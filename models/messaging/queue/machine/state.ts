@@ -78,6 +78,8 @@ export interface Consumer extends Ranked {
   readonly channel: Channel;
   /** Maps the tag of each delivery that counts towards the prefetch limit to the position of its item. */
   readonly outstanding: Map<number, number>;
+  /** The number of such deliveries. */
+  taken: number;
   credit: number;
   inTurn: boolean;
   respondedAt: Instant;
