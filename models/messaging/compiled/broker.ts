@@ -46,6 +46,8 @@ export class Broker implements Behaviour {
   private state = undefined as unknown as State;
   private usual: UsualEffects | undefined = undefined;
   private direct: DirectMessages | undefined = undefined;
+  /** By node id, whether the broker has a connection to it. */
+  private readonly connected = byIndex<boolean>();
   /** The operation of the last request, if that was a publish. */
   private publishOp: Op | undefined = undefined;
 
@@ -57,6 +59,7 @@ export class Broker implements Behaviour {
     const state = start(this.server.node.ctx);
     state.journal.isKept = false;
     this.state = state;
+    for (const id of [...state.consumers.keys(), ...this.ctx.params.deadLetters]) putAt(this.connected, id, true);
     if (hasUsualEffects(state, this.ctx)) this.usual = new UsualEffects(this.server, state, this.ctx);
     if (this.usual !== undefined && mayBeDirect(state.queue, this.ctx.params)) {
       this.direct = new DirectMessages(state);
@@ -67,10 +70,10 @@ export class Broker implements Behaviour {
 
   /** A consumer that publishes does so over its connection. */
   departs(request: Request): boolean {
-    const { server, state } = this;
+    const { server } = this;
     const { from, extras } = request;
     const { observers } = server.tier.world;
-    if (state.consumers.has(from) || this.ctx.params.deadLetters.includes(from)) return false;
+    if (itemAt(this.connected, from) === true) return false;
     if (request.outcome !== undefined) observers?.sent(server.id, from, request.reply());
     else {
       // An observer asks the call engine for the identity that such a request has lost.
@@ -206,10 +209,18 @@ class BrokerContext extends NodeContext {
     else super.fail(request, error);
   }
 
-  /** With extras, the reply is passed to `departs`. */
   private answer(request: Request, outcome: Outcome, value: Json): void {
-    request.withExtras();
-    this.server.respond(request, outcome, value);
+    const { server } = this;
+    request.outcome = outcome;
+    request.result = value;
+    // Such a request has not come over a connection, or it would have been a message.
+    if (request.extras === undefined && request.caller !== undefined && server.tier.tryTransmit(request))
+      server.tier.world.observers?.sent(server.id, request.from, request.reply());
+    else {
+      // With extras, the reply is passed to `departs`.
+      request.withExtras();
+      server.respond(request, outcome, value);
+    }
   }
 
   /** A dead letter is sent again with the same id. */

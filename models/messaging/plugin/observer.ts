@@ -61,6 +61,8 @@ interface Part {
   readonly entries: OpenEntries | undefined;
   /** Stands for its name in packed messages. */
   number: number | undefined;
+  /** The last operation whose name has shown it to be a publish. */
+  publish: string | undefined;
 }
 
 class Deliveries implements Observation<readonly Flow[]> {
@@ -423,10 +425,16 @@ class Deliveries implements Observation<readonly Flow[]> {
       ignoredKeys.set(name, (ignoredKeys.get(name) ?? 0) + 1);
   }
 
-  private partOf({ id, group }: Node): Part {
+  private partOf(node: Node): Part {
+    const { parts } = this;
+    return (node.id < parts.length ? parts[node.id] : undefined) ?? this.addPart(node);
+  }
+
+  private addPart({ id, group }: Node): Part {
     const { parts } = this;
     while (parts.length <= id) parts.push(undefined);
-    parts[id] ??= { trait: brokerTrait.of(group.model), entries: this.entries.get(group), number: undefined };
+    const trait = brokerTrait.of(group.model);
+    parts[id] = { trait, entries: this.entries.get(group), number: undefined, publish: undefined };
     return parts[id];
   }
 
@@ -448,12 +456,15 @@ class Deliveries implements Observation<readonly Flow[]> {
 
   private isPublish(sender: Node, receiver: Node, request: Request): boolean {
     const { f } = request;
-    if (sender.group === receiver.group || this.partOf(receiver).entries === undefined) return false;
-    const broker = this.brokerAt(receiver);
+    const part = this.partOf(receiver);
+    if (sender.group === receiver.group || part.entries === undefined) return false;
+    if (f === part.publish) return true;
+    const broker = part.trait;
     if (broker === undefined) return !this.run.kinds.isRead(f);
     const { publishes, commands } = broker;
     if (typeof publishes === 'function') return publishes({ ...request, f: this.run.kinds.kindOf(f) });
-    return publishes?.includes(f) ?? !commands?.includes(f);
+    if (publishes?.includes(f) ?? !commands?.includes(f)) part.publish = f;
+    return f === part.publish;
   }
 
   private entry(

@@ -33,11 +33,11 @@ export class FamilyObservers {
   }
 
   sent(from: NodeId, to: NodeId, message: Message): void {
-    for (const each of this.running) each.sent?.(from, to, message);
+    for (let i = 0; i < this.running.length; i++) this.running[i]!.sent?.(from, to, message);
   }
 
   received(node: ObservedNode, request: Request): void {
-    for (const each of this.running) each.received?.(node, request);
+    for (let i = 0; i < this.running.length; i++) this.running[i]!.received?.(node, request);
   }
 
   beganOwn(node: ObservedNode, request: Request): void {
