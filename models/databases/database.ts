@@ -17,7 +17,6 @@ import {
   type Model,
   type Monitor,
   type MonitoredGroup,
-  type NodeId,
   type NodeView,
   type ParamsOf,
   type Resource,
@@ -296,7 +295,8 @@ function monitor(group: MonitoredGroup<Database>): Monitor<Database> {
   const protocol = withLag(protocolMonitor(protocolGroup), protocolGroup, lagView);
   const arbiter = arbiterOf(group.members, group.params());
   if (arbiter !== undefined) arbiter.reaches = group.reaches;
-  const seenSteps = new Map<NodeId, number>();
+  const seenSteps = group.members.map(() => -1);
+  const first = group.members[0]!;
   let latest: State['contents'] | undefined;
   let tool: Tool | undefined;
   return {
@@ -305,12 +305,12 @@ function monitor(group: MonitoredGroup<Database>): Monitor<Database> {
       const { log, relay, contents, migration } = state;
       tool ??= migration?.tool;
       if (relay !== undefined) latest = contents;
-      if (!(log instanceof StreamingLog) || seenSteps.get(node) === log.steps) return undefined;
-      seenSteps.set(node, log.steps);
+      if (!(log instanceof StreamingLog) || seenSteps[node - first] === log.steps) return undefined;
+      seenSteps[node - first] = log.steps;
       return protocol.after(node, log.protocol, now);
     },
     crashed(node, now) {
-      seenSteps.delete(node);
+      seenSteps[node - first] = -1;
       protocol.crashed?.(node, now);
     },
     ended(now) {

@@ -1,5 +1,13 @@
 /** Adds `applyTime` and the measure `replication-lag` to a store whose followers apply the log of one leader. */
-import type { Context, Model, ModelTypes, Monitor, MonitoredGroup } from '../../src/model/index.js';
+import type {
+  Context,
+  Instant,
+  Model,
+  ModelTypes,
+  Monitor,
+  MonitoredGroup,
+  NodeId,
+} from '../../src/model/index.js';
 import { change, withChanges } from '../../src/model/index.js';
 import { applyTime, LagMeter, measuresLag, REPLICATION_LAG, type Replay, replayResources } from './replay.js';
 
@@ -49,34 +57,47 @@ export function withLag<T extends LogStore>(
   group: MonitoredGroup<T>,
   log: LogView<T['state']>,
 ): Monitor<T> {
-  const meter = new LagMeter(group.members, (lag) => group.measure('replication-lag' as never, lag));
-  /** The term of the latest leader. Deposed leaders and their followers may have other entries. */
-  let latest = 0;
-  let leader: T['state'];
-  const isWrite = (index: number) => log.isWrite(leader, index);
+  const lag = new LogLag(group, log);
   return {
     ...own,
     after(node, state, now) {
-      const term = log.term(state);
-      const inherited = log.inherited(state);
-      if (inherited !== undefined && term > latest) {
-        latest = term;
-        meter.truncated(inherited);
-      }
-      if (inherited !== undefined && term === latest) {
-        leader = state;
-        meter.committed(node, log.applied(state), isWrite, now);
-      } else if (log.isReplica?.(state) === false) meter.excused(node);
-      else meter.applied(node, term >= latest ? log.applied(state) : 0, now);
+      lag.after(node, state, now);
       return own.after(node, state, now);
     },
     crashed(node, now) {
-      meter.crashed(node);
+      lag.meter.crashed(node);
       own.crashed?.(node, now);
     },
     ended(now) {
-      meter.ended(now);
+      lag.meter.ended(now);
       own.ended?.(now);
     },
   };
+}
+
+class LogLag<T extends LogStore> {
+  readonly meter: LagMeter;
+  /** The term of the latest leader. Deposed leaders and their followers may have other entries. */
+  private latest = 0;
+
+  constructor(
+    group: MonitoredGroup<T>,
+    private readonly log: LogView<T['state']>,
+  ) {
+    this.meter = new LagMeter(group.members, group.measure.bind(group, 'replication-lag' as never));
+  }
+
+  after(node: NodeId, state: T['state'], now: Instant): void {
+    const { log, meter } = this;
+    const term = log.term(state);
+    const inherited = log.inherited(state);
+    if (inherited !== undefined && term > this.latest) {
+      this.latest = term;
+      meter.truncated(inherited);
+    }
+    if (inherited !== undefined && term === this.latest)
+      meter.committed(node, log.applied(state), log.isWrite.bind(log, state), now);
+    else if (log.isReplica?.(state) === false) meter.excused(node);
+    else meter.applied(node, term >= this.latest ? log.applied(state) : 0, now);
+  }
 }

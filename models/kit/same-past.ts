@@ -11,29 +11,29 @@ interface Past<Entry> {
   readonly other: Past<Entry> | undefined;
 }
 
-/** Checks the entries up to `length`. It goes backwards, and stops at the first entry that was checked before. */
-type CheckLog<Entry, Found> = (
-  log: Entries<Entry>,
-  length: number,
-  checkedUpTo: number,
-  check: (holds: boolean, explanation: () => string) => Found | undefined,
-) => Found | undefined;
-
-const NO_EXPLANATION = () => '';
-
-/** Creates the log matching check. `command` returns the content by which entries are compared. */
-export function checkSamePast<Entry extends Numbered, Found>(
-  command: (entry: Entry) => unknown,
-): CheckLog<Entry, Found> {
+export class SamePast<Entry extends Numbered> {
   /** The positions match those in the logs. */
-  const pasts: (Past<Entry> | undefined)[] = [];
-  let freed = 0;
-  const text = (entry: Entry) => JSON.stringify(command(entry));
-  const explain = (entry: Entry, prevEpoch: number, at: number, known: Past<Entry>) => () =>
-    `has ${text(entry)} (after epoch ${prevEpoch}) as entry ${at} of epoch ${entry.epoch}, but that entry was previously ${text(known.entry)} (after epoch ${known.prevEpoch}).`;
-  return (log, length, checkedUpTo, check) => {
-    if (log.freed.length > freed) pasts.splice(0, log.freed.length - freed);
-    freed = log.freed.length;
+  private readonly pasts: (Past<Entry> | undefined)[] = [];
+  private freed = 0;
+
+  /**
+   * @param command returns the content by which entries are compared
+   * @param checked counts the comparisons
+   */
+  constructor(
+    private readonly command: (entry: Entry) => unknown,
+    private readonly checked: { 'same-entry-same-past': number },
+  ) {}
+
+  /**
+   * Checks the entries up to `length`, and says what the node has if that differs from the past. It goes backwards, and stops at
+   * the first entry that was checked before.
+   */
+  differenceIn(log: Entries<Entry>, length: number, checkedUpTo: number): string | undefined {
+    const { pasts } = this;
+    const freed = log.freed.length;
+    if (freed > this.freed) pasts.splice(0, freed - this.freed);
+    this.freed = freed;
     for (let at = length; at > freed; at--) {
       const entry = entryAt(log, at)!;
       const prevEpoch = epochAt(log, at - 1);
@@ -44,11 +44,18 @@ export function checkSamePast<Entry extends Numbered, Found>(
         pasts[at - freed - 1] = { entry, prevEpoch, other };
         continue;
       }
-      const isSame =
-        known.prevEpoch === prevEpoch && (known.entry === entry || text(known.entry) === text(entry));
-      const found = check(isSame, isSame ? NO_EXPLANATION : explain(entry, prevEpoch, at, known));
-      if (found !== undefined || at < checkedUpTo) return found;
+      this.checked['same-entry-same-past']++;
+      if (
+        known.prevEpoch !== prevEpoch ||
+        (known.entry !== entry && this.text(known.entry) !== this.text(entry))
+      )
+        return `has ${this.text(entry)} (after epoch ${prevEpoch}) as entry ${at} of epoch ${entry.epoch}, but that entry was previously ${this.text(known.entry)} (after epoch ${known.prevEpoch}).`;
+      if (at < checkedUpTo) break;
     }
     return undefined;
-  };
+  }
+
+  private text(entry: Entry): string {
+    return JSON.stringify(this.command(entry));
+  }
 }

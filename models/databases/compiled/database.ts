@@ -24,6 +24,7 @@ import { Log } from './log.js';
 import { RecoverableStorage } from './recoverable.js';
 import type { Storage } from './storage.js';
 import { succeed } from './writes.js';
+import { WrittenKeys } from './written-keys.js';
 
 const QUERIES = ['service', 'cores', 'maxConnections', 'queueLimit', 'lockOrder', 'connectionCheck'];
 const REPLICATION = ['replication', 'acks', 'strictSync', 'applyTime', 'failoverAfter', 'promotable'];
@@ -92,8 +93,8 @@ function undisturbed(): LoweredGroup {
   };
 }
 
-const recoverable = (): LoweredGroup => ({
-  behaviourOf: (server) => new Database(server, new RecoverableStorage(server)),
+const recoverable = (written = new WrittenKeys()): LoweredGroup => ({
+  behaviourOf: (server) => new Database(server, new RecoverableStorage(server, written)),
   generalStations: ['replay'],
   init: (server, durable) => startWith(storageOf(server) as RecoverableStorage, durable, server.node.ctx),
   after: (server) => storageOf(server).flush!(),

@@ -24,6 +24,7 @@ import { protocolParams } from '../database/streaming.js';
 import type { Ctx } from '../database/types.js';
 import type { Storage } from './storage.js';
 import { type Write, Writes } from './writes.js';
+import { WrittenKeys } from './written-keys.js';
 
 /** With replicas, the first entry begins the epoch, and writes nothing. */
 const isWrite = (index: number): boolean => index > 1;
@@ -36,6 +37,7 @@ type Row = Json[];
 
 export class Log {
   readonly rows = new Map<Json, Row>();
+  readonly written = new WrittenKeys();
   private readonly emptyRow: Row;
   readonly lag: LagMeter;
   readonly replicas: Replica[] = [];
@@ -59,6 +61,7 @@ export class Log {
 
   append(write: Write): void {
     const { rows } = this;
+    this.written.add(write.key);
     this.entries.push({ write, row: rows.get(write.key) ?? put(rows, write.key, this.emptyRow.slice()) });
   }
 
@@ -103,18 +106,17 @@ abstract class Member implements Storage {
   }
 
   read(key: Json): Json {
-    return this.log.rows.get(key)?.[this.place] ?? null;
+    const { rows, written } = this.log;
+    return written.mayHave(key) ? (rows.get(key)?.[this.place] ?? null) : null;
   }
 
   /** One sync at a time covers all entries so far. */
   protected sync(): void {
     if (this.last === this.durable || this.syncing > this.durable) return;
-    const { node, tier } = this.server;
-    const time = node.disk.startSync(tier.loop.now) - tier.loop.now;
-    if (time >= SYNC_TIMEOUT) tier.giveUp('a disk sync that a database repeats');
-    if (time > 0) tier.world.recorder.duration(node.group.name, 'disk sync', time);
+    const { server } = this;
     this.syncing = this.last;
-    tier.loop.after(time, this.syncEnd);
+    if (server.startSync(this.syncEnd) >= SYNC_TIMEOUT)
+      server.tier.giveUp('a disk sync that a database repeats');
   }
 
   private endSync(): void {

@@ -3,20 +3,70 @@
  * recovery, so a failover exists only once. The tier supplies the connections, the reads and the row locks.
  */
 
-import { Fifo, type Json, type NodeId } from '../../../src/model/index.js';
+import { Fifo, type Json, type NodeId, type Received } from '../../../src/model/index.js';
 import type { Server } from '../../../src/sim/compiled/index.js';
-import { latestVersion } from '../../kit/transactions/data.js';
-import { newNumber } from '../../kit/transactions/shards.js';
+import {
+  type LogRecord,
+  latestVersion,
+  remember,
+  type SessionResponse,
+  type Version,
+} from '../../kit/transactions/data.js';
+import { newNumber, termOf } from '../../kit/transactions/shards.js';
 import { type Arbiter, arbiterOf } from '../database/arbiter.js';
-import type { Writer } from '../database/start.js';
-import { StreamingLog } from '../database/streaming.js';
+import type { Command } from '../database/contents.js';
+import { ONE_SHARD, type Writer } from '../database/start.js';
+import { StreamingLog, type StreamingMessage } from '../database/streaming.js';
 import type { State } from '../database/types.js';
 import type { Storage } from './storage.js';
+import { LogTransport } from './transport.js';
 import { type Write, Writes } from './writes.js';
+import type { WrittenKeys } from './written-keys.js';
 
-/** Under read committed, nothing reads the timestamp of a commit. */
-const COMMIT = { at: 0, overwrittenAt: Infinity };
 const NONE: readonly never[] = [];
+
+/**
+ * A write as a command of the log, and as the version of its row at every node. A log cannot be freed while a node is down, so
+ * the write has no further objects. Under read committed, nothing reads the timestamps or the older versions.
+ */
+class LoggedWrite implements Version {
+  constructor(
+    readonly id: number,
+    readonly transaction: number,
+    readonly key: Json,
+    readonly value: Json,
+    readonly response: SessionResponse,
+  ) {}
+
+  get kind(): 'transaction' {
+    return 'transaction';
+  }
+  get f(): string {
+    return 'write';
+  }
+  get record(): LogRecord {
+    const { transaction: id, response } = this;
+    return { kind: 'commit', id, commit: this, writes: [this], others: NONE, response };
+  }
+  get at(): number {
+    return 0;
+  }
+  get overwrittenAt(): number {
+    return Infinity;
+  }
+  get number(): number {
+    return 1;
+  }
+  get older(): undefined {
+    return undefined;
+  }
+}
+
+function receive(server: Server, message: Received<StreamingMessage>): void {
+  const { log } = server.node.state as State;
+  (log as StreamingLog).receive(message);
+  (server.behaviour as unknown as { storage: RecoverableStorage }).storage.flush();
+}
 
 export class RecoverableStorage implements Storage, Writer {
   writes: Writes | undefined = undefined;
@@ -24,7 +74,13 @@ export class RecoverableStorage implements Storage, Writer {
   private readonly proposed = new Fifo<Write>();
   private readonly arbiter: Arbiter | undefined;
 
-  constructor(private readonly server: Server) {
+  readonly transport: LogTransport;
+
+  constructor(
+    private readonly server: Server,
+    private readonly written: WrittenKeys,
+  ) {
+    this.transport = new LogTransport(server, receive);
     const { members, params } = server.node.ctx;
     this.arbiter = arbiterOf(members, params);
   }
@@ -43,7 +99,7 @@ export class RecoverableStorage implements Storage, Writer {
   }
 
   read(key: Json): Json {
-    return latestVersion(this.state.contents.data, key).value;
+    return this.written.mayHave(key) ? latestVersion(this.state.contents.data, key).value : null;
   }
 
   flush(): void {
@@ -63,19 +119,24 @@ export class RecoverableStorage implements Storage, Writer {
   propose(write: Write): void {
     const { leader, log } = this.state;
     const { key, value } = write;
-    const record = {
-      kind: 'commit',
-      id: newNumber(leader!),
-      commit: COMMIT,
-      writes: [{ key, value }],
-      others: NONE,
-      response: write.response(),
-    } as const;
+    const { operationSeed } = write.job.request.identity!;
+    this.written.add(key);
     this.proposed.push(write);
-    log.propose(
-      { kind: 'transaction', record, id: write.job.request.identity!.operationSeed, f: 'write' },
-      true,
-    );
+    log.propose(new LoggedWrite(operationSeed, newNumber(leader!), key, value, write.response()), true);
+  }
+
+  /** Does what the model's state machine does with a write. */
+  applies(command: Command, { contents, leader }: State): boolean {
+    if (!(command instanceof LoggedWrite)) return false;
+    const { node, tier } = this.server;
+    const { key, value } = command;
+    remember(contents.data, command.response);
+    contents.data.rows.set(key, command);
+    contents.version++;
+    if (tier.world.storedValues !== undefined)
+      node.ctx.version(key, value, [termOf({ shards: ONE_SHARD }, command.transaction), contents.version]);
+    if (leader !== undefined) this.logged();
+    return true;
   }
 
   logged(): void {

@@ -24,7 +24,7 @@ import { endSession, migrationApplied, newMigration } from './migration/job.js';
 import { isolationOf } from './params.js';
 import { reportOutbox, startRelay, stopRelay } from './relay.js';
 import { tokenOf } from './requests.js';
-import { StreamingLog } from './streaming.js';
+import { StreamingLog, type Transport } from './streaming.js';
 import type { Ctx, State } from './types.js';
 
 /** The minimum number of log records between two checkpoints. */
@@ -36,7 +36,10 @@ export const WAKE_UP = 55 * MICROSECOND;
 
 /** Executes the writes at the primary. This is the transaction engine, except in the compiled tier. */
 export interface Writer {
+  readonly transport?: Transport;
   lead?(state: State): void;
+  /** Applies a command of its own, and returns whether it has. */
+  applies?(command: Command, state: State): boolean;
   readonly logged: typeof logged;
   readonly resign: typeof resign;
 }
@@ -55,7 +58,7 @@ export function startWith(writer: Writer, durable: unknown, ctx: Ctx): State {
   } as State;
   const machine = withDrops(machineOf(state, writer, ctx), state, ctx);
   if (ctx.members.length > 1) {
-    state.log = new StreamingLog(durable, ctx, machine);
+    state.log = new StreamingLog(durable, ctx, machine, writer.transport);
     state.log.flush();
     return state;
   }
@@ -102,6 +105,7 @@ function machineOf(state: State, writer: Writer, ctx: Ctx): StateMachine<Command
 
   return {
     apply(command) {
+      if (writer.applies?.(command, state) === true) return;
       const { contents, leader } = state;
       const before = contents.version;
       applyCommand(contents, command, ctx.params);
@@ -168,7 +172,7 @@ const raceFor =
     return Math.floor(ctx.random() * waiters);
   };
 
-const ONE_SHARD = [[0]];
+export const ONE_SHARD = [[0]];
 
 function reportVersions(
   { record, f, token }: Command & { kind: 'transaction' },

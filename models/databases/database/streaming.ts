@@ -34,6 +34,9 @@ export type StreamingMessage = Exclude<ProtocolMessage, Request> | Replayed | Ha
 // biome-ignore lint/suspicious/noExplicitAny: the types of the database depend on this file
 type Host = Context<any>;
 
+/** What the protocol sends and writes through. It is the node's context, except in the compiled tier. */
+export type Transport = Pick<Host, 'send' | 'disk'>;
+
 export class StreamingLog {
   readonly protocol: State;
   /** Counts the changes of `protocol`, so that the monitor can skip reads. */
@@ -55,8 +58,9 @@ export class StreamingLog {
     durable: unknown,
     private readonly host: Host,
     private readonly machine: StateMachine<Command, Contents>,
+    transport: Transport = host,
   ) {
-    this.ctx = protocolContext(host);
+    this.ctx = protocolContext(host, transport);
     checkpointOf(host).custom ??= checkpointFrom(machine.save(), host.params);
     checkpointOf(host).keepsLog = host.params.tableRecovery !== 'none';
     this.protocol = start(durable, this.ctx, true);
@@ -94,17 +98,26 @@ export class StreamingLog {
   receive(message: Received<StreamingMessage>): void {
     this.steps++;
     this.arbiter?.supervise(this.protocol, this.ctx);
-    if (message.kind === 'beat' && this.protocol.role === 'leader' && this.tenure !== undefined)
-      maintain(this.tenure, this.protocol, this.host.params, this.ctx, this.handOver.bind(this));
-    if (message.kind === 'handover') onHandover(this.protocol, message, this.ctx);
-    else if (message.kind === 'suspect' && this.arbiter)
-      this.arbiter.requestPromotion(this.protocol, this.ctx);
-    else if (message.kind !== 'replayed') handlers[message.kind](this.protocol, message as never, this.ctx);
-    else {
-      this.protocol.replay!.done++;
-      applyCommitted(this.protocol, this.ctx);
-    }
-    this.arbiter?.register(this.protocol);
+    const { protocol, ctx } = this;
+    const { kind } = message;
+    // V8 is slow to find a handler by its name, so the frequent ones are named here.
+    if (kind === 'appended') handlers.appended(protocol, message, ctx);
+    else if (kind === 'append') handlers.append(protocol, message, ctx);
+    else if (kind === 'synced') handlers.synced(protocol, message, ctx);
+    else if (kind === 'replayed') {
+      protocol.replay!.done++;
+      applyCommitted(protocol, ctx);
+    } else this.receiveOther(message);
+    this.arbiter?.register(protocol);
+  }
+
+  private receiveOther(message: Exclude<Received<StreamingMessage>, Replayed>): void {
+    const { protocol, ctx, tenure, arbiter } = this;
+    if (message.kind === 'beat' && protocol.role === 'leader' && tenure !== undefined)
+      maintain(tenure, protocol, this.host.params, ctx, this.handOver.bind(this));
+    if (message.kind === 'handover') onHandover(protocol, message, ctx);
+    else if (message.kind === 'suspect' && arbiter) arbiter.requestPromotion(protocol, ctx);
+    else handlers[message.kind](protocol, message as never, ctx);
   }
 
   private handOver(handover: Handover): void {
@@ -208,13 +221,13 @@ const CONDITIONS: Readonly<Record<string, string>> = {
 };
 
 /** Builds the context for the protocol. It omits responses, because the protocol gets no requests here. */
-function protocolContext(host: Host): Ctx {
+function protocolContext(host: Host, transport: Transport): Ctx {
   const ctx: Partial<Ctx> = {
     self: host.self,
     members: host.members,
-    disk: host.disk,
+    disk: transport.disk,
     params: protocolParams(host.params, host.members.length),
-    send: host.send.bind(host),
+    send: transport.send.bind(transport),
     broadcast: host.broadcast.bind(host),
     setTimer: host.setTimer.bind(host),
     cancelTimer: host.cancelTimer.bind(host),

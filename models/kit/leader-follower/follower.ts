@@ -10,7 +10,7 @@ import { applyCommitted, undo } from './apply.js';
 import { heardLeader } from './detector.js';
 import { stepDown } from './leader.js';
 import { storeEpochs } from './state.js';
-import type { Append, Ctx, Entry, State } from './types.js';
+import type { Append, Appended, Ctx, Entry, State } from './types.js';
 
 export function onAppend(state: State, message: Received<Append>, ctx: Ctx): void {
   const { from, epoch, prevIndex, prevEpoch, entries, commit, round, beat } = message;
@@ -107,5 +107,6 @@ export function acknowledge(state: State, ctx: Ctx): void {
   if (state.role !== 'follower' || state.leader === undefined) return;
   const { epoch, matched, durableIndex, round } = state;
   const index = Math.min(matched, durableIndex);
-  ctx.send(state.leader, { kind: 'appended', epoch, matched, index, round });
+  const appended: Received<Appended> = { kind: 'appended', epoch, matched, index, round, from: ctx.self };
+  ctx.send(state.leader, appended);
 }

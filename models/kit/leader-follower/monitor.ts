@@ -27,7 +27,7 @@ import {
   NOTHING_FREED,
 } from '../durable-log.js';
 import type { LogView } from '../replayed-log.js';
-import { checkSamePast } from '../same-past.js';
+import { SamePast } from '../same-past.js';
 import { isWrite } from './state.js';
 import type { Entry, LeaderFollower, RULES, State } from './types.js';
 
@@ -44,41 +44,83 @@ interface Seen {
 }
 
 export function monitor(group: Group): Monitor<LeaderFollower> {
-  const { members, name, check } = group;
-  const seen = new Map<NodeId, Seen>(
-    members.map((id) => [id, { state: undefined, epoch: 0, last: undefined, commitIndex: 0 }]),
-  );
-  const leaders = new Map<number, NodeId>();
-  const checkLog = logCheckOf(group);
-  const ledger = createLedger();
-  const failovers = measureFailovers(group);
+  const checks = new Checks(group);
+  return {
+    ended: checks.failovers.ended,
+    crashed: checks.crashed.bind(checks),
+    after: checks.after.bind(checks),
+  };
+}
 
-  const checkNewLeader = (node: NodeId, state: State, now: Instant): Found => {
-    const other = leaders.get(state.epoch);
+/** It is a class, because V8 compiles the closures of a function again when those of an earlier run are collected. */
+class Checks {
+  readonly failovers: ReturnType<typeof measureFailovers>;
+  /** In the order of the members, whose ids are consecutive. */
+  private readonly seen: readonly Seen[];
+  private readonly leaders = new Map<number, NodeId>();
+  private readonly past: SamePast<Entry>;
+  private readonly ledger = createLedger();
+
+  constructor(private readonly group: Group) {
+    this.seen = group.members.map(() => ({ state: undefined, epoch: 0, last: undefined, commitIndex: 0 }));
+    this.past = new SamePast(({ command }) => command, group.checked);
+    this.failovers = measureFailovers(group);
+  }
+
+  crashed(node: NodeId, now: Instant): void {
+    const was = this.seen[node - this.group.members[0]!]!;
+    this.failovers.crashed(node, now);
+    // Keep `was.state`, because the durable part of a crashed node's log still counts as a copy.
+    was.commitIndex = 0;
+    was.last = undefined;
+  }
+
+  after(node: NodeId, state: State, now: Instant): Found {
+    const { group } = this;
+    const was = this.seen[node - group.members[0]!]!;
+    const isLeader = state.role === 'leader';
+    const last = state.log.at(-1);
+    was.state = state;
+    // A function that creates a closure allocates memory when it is entered, so each is called only if it has work.
+    const found =
+      (state.fencing && state.epoch !== was.epoch ? checkEpoch(group, node, was, state) : undefined) ??
+      (isLeader && this.leaders.get(state.epoch) !== node
+        ? this.checkNewLeader(node, state, now)
+        : undefined) ??
+      (last === was.last ? undefined : this.checkLog(node, was, state)) ??
+      checkApplied(group, node, state) ??
+      (isLeader && state.commitIndex > was.commitIndex ? this.checkCommit(node, was, state, now) : undefined);
+    was.epoch = state.epoch;
+    was.last = last;
+    was.commitIndex = state.commitIndex;
+    return found;
+  }
+
+  private checkNewLeader(node: NodeId, state: State, now: Instant): Found {
+    const { name, check } = this.group;
+    const other = this.leaders.get(state.epoch);
     const found = check(
       'one-leader-per-epoch',
       other === undefined,
       () => `${name(node)} leads epoch ${state.epoch}, which ${name(other!)} has already led.`,
     );
     if (found !== undefined) return found;
-    leaders.set(state.epoch, node);
-    failovers.promoted(node, state.epoch, now);
-    return checkKept(ledger.promoted(state.epoch, state), node, state);
-  };
+    this.leaders.set(state.epoch, node);
+    this.failovers.promoted(node, state.epoch, now);
+    return this.checkKept(this.ledger.promoted(state.epoch, state), node, state);
+  }
 
-  /**
-   * Checks that no acknowledged write was lost. `lost` lists the acknowledged writes that the leader of the latest
-   * epoch lacks.
-   */
-  const checkKept = (lost: readonly Entry[], node: NodeId, state: State): Found => {
-    if (lost.length > 0) failovers.lost(lost);
-    return state.keeps ? checkNoneLost(group, lost, node, state) : undefined;
-  };
+  /** Checks the entries that a node has added or replaced since its last check. */
+  private checkLog(node: NodeId, was: Seen, state: State): Found {
+    const difference = this.past.differenceIn(state, lastIndexOf(state), was.last?.index ?? 0);
+    return difference === undefined
+      ? undefined
+      : { rule: 'same-entry-same-past', explanation: `${this.group.name(node)} ${difference}` };
+  }
 
-  const checkCommit = (node: NodeId, was: Seen, state: State, now: Instant): Found => {
-    if (state.role !== 'leader' || state.commitIndex <= was.commitIndex) return undefined;
-    const index = state.commitIndex;
-    const newlyCommitted = entriesBetween(state, was.commitIndex, index).filter(isWrite);
+  private checkCommit(node: NodeId, was: Seen, state: State, now: Instant): Found {
+    const { failovers, ledger } = this;
+    const newlyCommitted = entriesBetween(state, was.commitIndex, state.commitIndex).filter(isWrite);
     // A new leader also commits the entries that it inherited, which does not show that clients can write again. It
     // responds only after it has applied those entries.
     if (newlyCommitted.at(-1)?.epoch === state.epoch && state.lastApplied >= state.startIndex)
@@ -86,55 +128,19 @@ export function monitor(group: Group): Monitor<LeaderFollower> {
     failovers.forget(ledger.settled(state));
     failovers.committed(newlyCommitted, now);
     const missing = ledger.acknowledged(newlyCommitted);
-    return checkCopies(group, seen, node, state) ?? checkKept(missing, node, state);
-  };
+    return checkCopies(this.group, this.seen, node, state) ?? this.checkKept(missing, node, state);
+  }
 
-  return {
-    ended: failovers.ended,
-    crashed(node, now) {
-      const was = seen.get(node)!;
-      failovers.crashed(node, now);
-      // Keep `was.state`, because the durable part of a crashed node's log still counts as a copy.
-      was.commitIndex = 0;
-      was.last = undefined;
-    },
-    after(node, state, now) {
-      const was = seen.get(node)!;
-      was.state = state;
-      const last = state.log.at(-1);
-      // A function that creates a closure allocates memory when it is entered, so each is called only if it has work.
-      const found =
-        (state.fencing && state.epoch !== was.epoch ? checkEpoch(group, node, was, state) : undefined) ??
-        (state.role === 'leader' && leaders.get(state.epoch) !== node
-          ? checkNewLeader(node, state, now)
-          : undefined) ??
-        (last === was.last ? undefined : checkLog(node, was, state)) ??
-        (isAppliedInOrder(state)
-          ? check('applied-in-order', true, HOLDS)
-          : appliedTooMuch(group, node, state)) ??
-        checkCommit(node, was, state, now);
-      was.epoch = state.epoch;
-      was.last = last;
-      was.commitIndex = state.commitIndex;
-      return found;
-    },
-  };
-}
-
-/** The explanation for a check that holds. */
-const HOLDS = () => '';
-
-/** Creates the check of the entries that a node has added or replaced since its last check. */
-function logCheckOf({ name, check }: Group) {
-  const checkPast = checkSamePast<Entry, NonNullable<Found>>(({ command }) => command);
-  let checked: NodeId;
-  const differs = (how: string) => check('same-entry-same-past', false, () => `${name(checked)} ${how}`);
-  const compared = (holds: boolean, explanation: () => string) =>
-    holds ? check('same-entry-same-past', true, HOLDS) : differs(explanation());
-  return (node: NodeId, was: Seen, state: State): Found => {
-    checked = node;
-    return checkPast(state, lastIndexOf(state), was.last?.index ?? 0, compared);
-  };
+  /**
+   * Checks that no acknowledged write was lost. `lost` lists the acknowledged writes that the leader of the latest
+   * epoch lacks.
+   */
+  private checkKept(lost: readonly Entry[], node: NodeId, state: State): Found {
+    if (lost.length > 0) this.failovers.lost(lost);
+    if (!state.keeps) return undefined;
+    this.group.checked['acknowledged-is-kept']++;
+    return lost.length === 0 ? undefined : lostWrites(this.group, lost, node, state);
+  }
 }
 
 const checkEpoch = ({ name, check }: Group, node: NodeId, was: Seen, { epoch }: State): Found =>
@@ -145,16 +151,14 @@ const checkEpoch = ({ name, check }: Group, node: NodeId, was: Seen, { epoch }: 
       `${name(node)} had granted or followed epoch ${was.epoch}, but now follows the lower epoch ${epoch}.`,
   );
 
-const isAppliedInOrder = (state: State): boolean =>
-  state.lastApplied <= state.commitIndex && state.commitIndex <= lastIndexOf(state);
-
-const appliedTooMuch = ({ name, check }: Group, node: NodeId, state: State): Found =>
-  check(
-    'applied-in-order',
-    false,
-    () =>
-      `${name(node)} has applied ${state.lastApplied} entries and knows ${state.commitIndex} to be acknowledged, but its log has ${lastIndexOf(state)} entries.`,
-  );
+function checkApplied({ name, checked }: Group, node: NodeId, state: State): Found {
+  checked['applied-in-order']++;
+  if (state.lastApplied <= state.commitIndex && state.commitIndex <= lastIndexOf(state)) return undefined;
+  return {
+    rule: 'applied-in-order',
+    explanation: `${name(node)} has applied ${state.lastApplied} entries and knows ${state.commitIndex} to be acknowledged, but its log has ${lastIndexOf(state)} entries.`,
+  };
+}
 
 /** Whether a node has the leader's last committed entry on disk. */
 const hasCopy = (other: State | undefined, leader: State): boolean =>
@@ -162,39 +166,25 @@ const hasCopy = (other: State | undefined, leader: State): boolean =>
   other.durableIndex >= leader.commitIndex &&
   epochAt(other, leader.commitIndex) === epochAt(leader, leader.commitIndex);
 
-function checkCopies(group: Group, seen: ReadonlyMap<NodeId, Seen>, node: NodeId, state: State): Found {
+function checkCopies(group: Group, seen: readonly Seen[], node: NodeId, state: State): Found {
   let copies = 0;
-  for (const each of seen.values()) if (hasCopy(each.state, state)) copies++;
-  return copies >= state.copies
-    ? group.check('enough-copies', true, HOLDS)
-    : tooFewCopies(group, seen, node, state);
+  for (let i = 0; i < seen.length; i++) if (hasCopy(seen[i]!.state, state)) copies++;
+  group.checked['enough-copies']++;
+  return copies >= state.copies ? undefined : tooFewCopies(group, seen, node, state);
 }
 
-function tooFewCopies(
-  { members, name, check }: Group,
-  seen: ReadonlyMap<NodeId, Seen>,
-  node: NodeId,
-  state: State,
-): Found {
-  const holders = members.filter((id) => hasCopy(seen.get(id)!.state, state));
-  return check(
-    'enough-copies',
-    false,
-    () =>
-      `${name(node)}, leader of epoch ${state.epoch}, acknowledged entry ${state.commitIndex}, which ${holders.map(name).join(', ') || 'no node'} had on disk. Copies required: ${state.copies}.`,
-  );
+function tooFewCopies({ members, name }: Group, seen: readonly Seen[], node: NodeId, state: State): Found {
+  const holders = members.filter((_, i) => hasCopy(seen[i]!.state, state));
+  return {
+    rule: 'enough-copies',
+    explanation: `${name(node)}, leader of epoch ${state.epoch}, acknowledged entry ${state.commitIndex}, which ${holders.map(name).join(', ') || 'no node'} had on disk. Copies required: ${state.copies}.`,
+  };
 }
 
-const checkNoneLost = (
-  { name, check }: Group,
-  lost: readonly Entry[],
-  node: NodeId,
-  { epoch }: State,
-): Found =>
-  check('acknowledged-is-kept', lost.length === 0, () => {
-    const [first] = lost as readonly [Entry];
-    return `${name(node)} leads epoch ${epoch} without the acknowledged entry ${first.index} of epoch ${first.epoch}. Acknowledged entries lost: ${lost.length}.`;
-  });
+const lostWrites = ({ name }: Group, lost: readonly Entry[], node: NodeId, { epoch }: State): Found => ({
+  rule: 'acknowledged-is-kept',
+  explanation: `${name(node)} leads epoch ${epoch} without the acknowledged entry ${lost[0]!.index} of epoch ${lost[0]!.epoch}. Acknowledged entries lost: ${lost.length}.`,
+});
 
 /** How the replication lag is read from a node's state. */
 export const lagView: LogView<State> = {

@@ -1,8 +1,9 @@
 /** Messages of the leader: entries, and heartbeat rounds that confirm its leadership. */
 
+import type { Received } from '../../../src/model/index.js';
 import { entriesBetween, epochAt, lastIndexOf } from '../durable-log.js';
 import { majorityOf } from '../majority.js';
-import type { Ctx, Peer, State } from './types.js';
+import type { Append, Ctx, Peer, State } from './types.js';
 
 /** Maximum number of entries in a message. */
 export const BATCH_MAX = 64;
@@ -28,7 +29,7 @@ export function send(state: State, peer: Peer, beat: boolean, ctx: Ctx): void {
   for (let index = Math.min(last, state.freed.length); index > prevIndex; index--)
     entries.unshift({ index, epoch: epochAt(state, index), command: { kind: 'freed' } });
   if (!peer.probing) peer.next += entries.length; // If this message is lost, the next one causes a mismatch.
-  ctx.send(peer.id, {
+  const append: Received<Append> = {
     kind: 'append',
     epoch: state.epoch,
     prevIndex,
@@ -37,7 +38,10 @@ export function send(state: State, peer: Peer, beat: boolean, ctx: Ctx): void {
     commit: state.commitIndex,
     round: state.round,
     beat,
-  });
+    // Setting it here spares the message a change of its shape.
+    from: ctx.self,
+  };
+  ctx.send(peer.id, append);
 }
 
 /** Records the last round that a majority has confirmed, including the leader. */

@@ -11,7 +11,6 @@ import {
   Courier,
   failure,
   itemAt,
-  type MeasureRecorder,
   NodeContext,
   OK,
   type Op,
@@ -59,7 +58,8 @@ export class Broker implements Behaviour {
     const state = start(this.server.node.ctx);
     state.journal.isKept = false;
     this.state = state;
-    for (const id of [...state.consumers.keys(), ...this.ctx.params.deadLetters]) putAt(this.connected, id, true);
+    for (const id of [...state.consumers.keys(), ...this.ctx.params.deadLetters])
+      putAt(this.connected, id, true);
     if (hasUsualEffects(state, this.ctx)) this.usual = new UsualEffects(this.server, state, this.ctx);
     if (this.usual !== undefined && mayBeDirect(state.queue, this.ctx.params)) {
       this.direct = new DirectMessages(state);
@@ -103,7 +103,8 @@ export class Broker implements Behaviour {
     if (direct === undefined) {
       this.promote();
       propose(this.state, { kind: 'publish', message }, this.ctx, request.shared);
-    } else if (this.ctx.params.deliverEarly === true) this.usual!.send(direct.consumer.node, message, direct.id);
+    } else if (this.ctx.params.deliverEarly === true)
+      this.usual!.send(direct.consumer.node, message, direct.id);
   }
 
   replied(reply: MessageOfKind<'reply'>): void {
@@ -123,7 +124,11 @@ export class Broker implements Behaviour {
   handle(message: MessageOfKind<string>): void {
     const { kind } = message;
     if (!WITHOUT_ITEMS.includes(kind) || !this.direct?.isCalm(this.ctx.wallClock())) this.promote();
-    (queue.on as Record<string, Handler>)[kind]!(this.state, message, kind === 'request' ? this.ctx : this.server.node.ctx);
+    (queue.on as Record<string, Handler>)[kind]!(
+      this.state,
+      message,
+      kind === 'request' ? this.ctx : this.server.node.ctx,
+    );
   }
 
   /** Brings the model's state up to date. */
@@ -133,16 +138,16 @@ export class Broker implements Behaviour {
 
   synced(writes: number): void {
     journalSynced(this.state, writes, this.ctx);
-    if (!this.flush()) this.proceed();
+    if (!this.flush()) this.proceedInModel();
   }
 
   /** Does the work that is due after each event. */
   catchUp(): void {
     if (this.flush()) afterChanges(this.state, this.ctx);
-    else this.proceed();
+    else this.proceedInModel();
   }
 
-  private proceed(): void {
+  private proceedInModel(): void {
     this.promote();
     proceed(this.state, this.ctx);
   }
@@ -184,7 +189,6 @@ class BrokerContext extends NodeContext {
   private readonly couriers = byIndex<Courier>();
   /** The last write of the sync that `syncEnd` stands for, or 0. */
   private syncing = 0;
-  private syncTimes: MeasureRecorder | undefined = undefined;
   private readonly syncEnd = new Action(this.endSync.bind(this));
 
   constructor(
@@ -244,18 +248,12 @@ class BrokerContext extends NodeContext {
 
   /** A sync that replaces a slow one takes the usual path. */
   private startSync(done: Message, isGroupCommit: boolean): void {
-    const { node, tier } = this.server;
     if (this.syncing > 0) {
-      node.ctx.disk.sync(done, isGroupCommit);
+      this.server.node.ctx.disk.sync(done, isGroupCommit);
       return;
     }
-    const time = node.disk.startSync(tier.loop.now) - tier.loop.now;
-    if (time > 0) {
-      this.syncTimes ??= tier.world.recorder.durations(node.group.name, 'disk sync');
-      this.syncTimes.add(tier.loop.now, time);
-    }
     this.syncing = (done as Synced).writes;
-    tier.loop.after(time, this.syncEnd);
+    this.server.startSync(this.syncEnd);
   }
 
   private endSync(): void {

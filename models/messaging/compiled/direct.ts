@@ -53,13 +53,25 @@ export class DirectMessage implements Unsafe {
     const { id: tag, message } = this;
     const { node: consumer, channel } = this.consumer;
     const [subscription, position, redelivered] = [0, tag - 1, false];
-    return { kind: 'deliver', consumer, subscription, position, tag, channel, message, redelivered, isFirst: true };
+    return {
+      kind: 'deliver',
+      consumer,
+      subscription,
+      position,
+      tag,
+      channel,
+      message,
+      redelivered,
+      isFirst: true,
+    };
   }
 
   get entry(): Entry {
     const { message, at, epoch, request } = this;
     return {
-      command: request ? { kind: 'publish', message } : { kind: 'settle', receipt: this.delivery, verdict: 'ack' },
+      command: request
+        ? { kind: 'publish', message }
+        : { kind: 'settle', receipt: this.delivery, verdict: 'ack' },
       at,
       epoch,
       request: request?.shared,
@@ -150,7 +162,8 @@ export class DirectMessages {
       consumer.outstanding.set(tag, tag - 1);
       direct.isPromoted = true;
       this.remove(direct);
-      if (direct.request === undefined || queue.setup.params.deliverEarly) state.outstanding.set(tag, direct.delivery);
+      if (direct.request === undefined || queue.setup.params.deliverEarly)
+        state.outstanding.set(tag, direct.delivery);
     }
   }
 

@@ -88,7 +88,7 @@ export class UsualEffects {
     const { state, ctx } = this;
     ctx.send(consumer, requestOf(message, state.epoch + tag, false, undefined, ctx.self));
     this.deliveries.add();
-    this.wait.reportElapsed(Math.max(0, ctx.wallClock() - message.publishedAt), message.key, undefined);
+    this.wait.reportElapsed(Math.max(0, ctx.wallClock() - message.publishedAt), message.key);
   }
 
   private countPublishes(count: number): boolean {

@@ -10,7 +10,7 @@
  */
 import type { Monitor, MonitoredGroup, NodeId, Violation } from '../../../src/model/index.js';
 import { epochAt } from '../../kit/durable-log.js';
-import { checkSamePast } from '../../kit/same-past.js';
+import { SamePast } from '../../kit/same-past.js';
 import { isMember, isTail, predecessorOf } from './state.js';
 import type { Chain, Entry, RULES, State } from './types.js';
 
@@ -31,11 +31,7 @@ export function monitor(group: Group): Monitor<Chain> {
   const seen = new Map<NodeId, Seen>(
     members.map((id) => [id, { state: undefined, epoch: 0, last: undefined, durableIndex: 0, committed: 0 }]),
   );
-  const checkPast = checkSamePast<Entry, NonNullable<Found>>(({ operation: { f, key, value } }) => [
-    f,
-    key,
-    value,
-  ]);
+  const past = new SamePast<Entry>(({ operation: { f, key, value } }) => [f, key, value], group.checked);
   /** The epoch of each committed entry, by index. */
   const committed: number[] = [0];
   /** The epoch of the master's configuration. A node that receives an earlier configuration late has no lease. */
@@ -45,12 +41,13 @@ export function monitor(group: Group): Monitor<Chain> {
    * Checks a node's durable entries. Later entries are skipped, because no other node has seen them and a crash may
    * lose them.
    */
-  const checkLog = (node: NodeId, was: Seen, state: State): Found =>
-    state.log[state.durableIndex - 1] === was.last
+  const checkLog = (node: NodeId, was: Seen, state: State): Found => {
+    if (state.log[state.durableIndex - 1] === was.last) return undefined;
+    const difference = past.differenceIn(state, state.durableIndex, was.last?.index ?? 0);
+    return difference === undefined
       ? undefined
-      : checkPast(state, state.durableIndex, was.last?.index ?? 0, (holds, explanation) =>
-          check('same-entry-same-past', holds, () => `${name(node)} ${explanation()}`),
-        );
+      : { rule: 'same-entry-same-past', explanation: `${name(node)} ${difference}` };
+  };
 
   const checkCommitted = (node: NodeId, was: Seen, state: State): Found => {
     if (state.committed <= was.committed) return undefined;

@@ -4,12 +4,11 @@
  * docs/contributing/compiled-tier.md follows a request through it.
  */
 
-export type { MeasureRecorder } from '../../analysis/record/measure.js';
 export { objectList, put, withField } from '../../kernel/collect.js';
 export { isZero } from '../../language/distributions/index.js';
 export type { Response } from '../calls/outgoing.js';
 export type { OperationSteps } from '../steps/compile.js';
-export { NodeContext } from '../world/context.js';
+export { ContextDisk, NodeContext } from '../world/context.js';
 export { BACKLOG_MAX } from '../world/guards.js';
 export type { Reporter } from '../world/measures.js';
 export { byIndex, itemAt, putAt } from './by-index.js';

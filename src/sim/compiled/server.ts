@@ -1,6 +1,7 @@
 /** The compiled side of one node. The lowering of each model says what the node does with a request. */
 
 import type { Gauge } from '../../analysis/record/gauge.js';
+import type { MeasureRecorder } from '../../analysis/record/measure.js';
 import type { GaugeCell } from '../../analysis/record/time-series.js';
 import type { Json } from '../../kernel/json.js';
 import type { Duration } from '../../kernel/time.js';
@@ -13,6 +14,7 @@ import type { Node } from '../world/node.js';
 import { type ByIndex, byIndex, itemAt, putAt } from './by-index.js';
 import { promote } from './direct.js';
 import { type Job, Jobs } from './job.js';
+import type { Action } from './loop.js';
 import type { Caller, Op, Outcome, Request } from './request.js';
 import { Route } from './route.js';
 import { Station } from './station.js';
@@ -62,6 +64,7 @@ export class Server implements Endpoint {
   /** The requests and branches in progress. */
   tasks = 0;
   private readonly identities = byIndex<boolean>();
+  private syncTimes: MeasureRecorder | undefined = undefined;
 
   constructor(
     readonly tier: Tier,
@@ -221,6 +224,18 @@ export class Server implements Endpoint {
   /** Returns a faster `ctx.measure` for one plain measure. */
   measure(name: string): Reporter {
     return this.tier.world.measures.reporter(this.node.group.name, name);
+  }
+
+  /** Starts a group commit on a disk that no fault affects, and returns its duration. `end` runs when it is complete. */
+  startSync(end: Action): Duration {
+    const { loop, world } = this.tier;
+    const time = this.node.disk.startSync(loop.now) - loop.now;
+    if (time > 0) {
+      this.syncTimes ??= world.recorder.durations(this.node.group.name, 'disk sync');
+      this.syncTimes.add(loop.now, time);
+    }
+    loop.after(time, end);
+    return time;
   }
 
   later(delay: Duration, run: () => void): void {

@@ -250,7 +250,7 @@ export class Tier implements Carrier {
 
   /** Sends a message of a model's own protocol, on a link that no fault affects. */
   carry(from: NodeId, to: NodeId, packet: Packet & { readonly arrival: Action }): void {
-    this.loop.after(this.latencyOf(from, to, packet), packet.arrival);
+    this.loop.afterLatency(this.latencyOf(from, to, packet), packet.arrival);
   }
 
   /** Records that a packet is sent. */

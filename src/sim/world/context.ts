@@ -442,7 +442,7 @@ export class NodeContext implements ContextWithTimers {
 }
 
 /** Implements `ctx.disk`: the part of a node's disk that its model may use. */
-class ContextDisk implements Disk<Message> {
+export class ContextDisk implements Disk<Message> {
   constructor(
     private readonly world: Pick<WorldCore, 'nodes' | 'freeze' | 'sync'>,
     private readonly id: NodeId,

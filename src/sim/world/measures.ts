@@ -18,6 +18,7 @@ import { type Clock, numbers } from '../../analysis/record/track.js';
 import type { MeasureRecord } from '../../analysis/run-record.js';
 import { put } from '../../kernel/collect.js';
 import { hashOfNumber } from '../../kernel/digest.js';
+import type { Json } from '../../kernel/json.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { compileKeyClasses } from '../../language/keys/classes.js';
 import type { MeasureOptions } from '../../model/context.js';
@@ -69,12 +70,17 @@ export class Reporter {
   }
 
   /** Like `MeasureRegistry.report`, for an `elapsed` measure with these options. */
-  reportElapsed(value: Duration, key: MeasureOptions['key'], message: MeasureOptions['message']): void {
+  reportElapsed(value: Duration, key: Json, message?: number): void {
     const { registry, measure } = this;
     const { series } = measure;
     const { now } = this.clock;
     if (!registry.isPlain || now < measure.changedAt || !(value <= now)) {
-      registry.report(series.identity.group, series.identity.name, value, { key, message });
+      registry.report(
+        series.identity.group,
+        series.identity.name,
+        value,
+        message === undefined ? { key } : { key, message },
+      );
       return;
     }
     registry.checksum = (registry.checksum + hashOfNumber(value)) | 0;

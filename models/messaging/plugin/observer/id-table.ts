@@ -38,7 +38,8 @@ export class IdTable<Value> {
     const { ids } = this;
     this.slots = new Int32Array(2 * this.slots.length);
     const mask = this.slots.length - 1;
-    for (let i = 0; i < ids.length; i++) this.slots[this.slotOf(ids[i]!)] = (hashOf(ids[i]!) & ~mask) | (i + 1);
+    for (let i = 0; i < ids.length; i++)
+      this.slots[this.slotOf(ids[i]!)] = (hashOf(ids[i]!) & ~mask) | (i + 1);
   }
 
   /** The same ids with other values, for reading only. */

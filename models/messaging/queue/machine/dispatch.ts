@@ -143,8 +143,10 @@ export function hold(queue: Queue, item: Item, at = queue.now): void {
 }
 
 /** The timeout of the delivery with this number, from 1. */
-export const timeoutOf = ({ visibilityTimeout, visibilityTimeouts: list }: Params, delivery: number): Duration =>
-  list.length === 0 ? visibilityTimeout : list[Math.min(delivery, list.length) - 1]!;
+export const timeoutOf = (
+  { visibilityTimeout, visibilityTimeouts: list }: Params,
+  delivery: number,
+): Duration => (list.length === 0 ? visibilityTimeout : list[Math.min(delivery, list.length) - 1]!);
 
 export function checkAt(queue: Queue, consumer: Consumer, at: Instant): void {
   remove(queue.timers, consumer);
