@@ -10,23 +10,32 @@ import { ALL_TIME } from './grid.js';
 import type { Durations, FlowCell, VisitCell } from './time-series.js';
 import type { Track } from './track.js';
 
-const ofFlow = (cell: FlowCell) => [
-  wrappedSum(cell),
-  cell.due,
-  cell.attempts,
-  cell.sent,
-  cell.completed,
-  cell.failed,
-  cell.failedAttempts,
-  cell.degraded,
-];
-const ofVisits = (cell: VisitCell) => [wrappedSum(cell), durationCount(cell), cell.delayed, cell.unserved];
-
-export const flowChecksum = (name: string, flow: Track<FlowCell>): number => checksumOf(name, [flow], ofFlow);
+export function flowChecksum(name: string, flow: Track<FlowCell>): number {
+  const totals = new Int32Array(8);
+  for (const cell of flow.in(ALL_TIME)) {
+    totals[0]! += wrappedSum(cell);
+    totals[1]! += cell.due;
+    totals[2]! += cell.attempts;
+    totals[3]! += cell.sent;
+    totals[4]! += cell.completed;
+    totals[5]! += cell.failed;
+    totals[6]! += cell.failedAttempts;
+    totals[7]! += cell.degraded;
+  }
+  return totalsChecksum(name, [...totals]);
+}
 
 /** The job classes are added up, because the expectations decide whether a station has any. */
-export const visitChecksum = (name: string, classes: readonly Track<VisitCell>[]): number =>
-  checksumOf(name, classes, ofVisits);
+export function visitChecksum(name: string, classes: readonly Track<VisitCell>[]): number {
+  const totals = new Int32Array(4);
+  for (const cell of classes.flatMap((track) => track.in(ALL_TIME))) {
+    totals[0]! += wrappedSum(cell);
+    totals[1]! += durationCount(cell);
+    totals[2]! += cell.delayed;
+    totals[3]! += cell.unserved;
+  }
+  return totalsChecksum(name, [...totals]);
+}
 
 /** A series without observations has the checksum 0, as if it did not exist. */
 export function totalsChecksum(name: string, totals: readonly number[]): number {
@@ -35,20 +44,6 @@ export function totalsChecksum(name: string, totals: readonly number[]): number 
   digest.text(name);
   for (const total of totals) digest.number(total);
   return digest.glance();
-}
-
-function checksumOf<Cell>(
-  name: string,
-  tracks: readonly Track<Cell>[],
-  integersIn: (cell: Cell) => number[],
-): number {
-  const totals: number[] = [];
-  for (const track of tracks)
-    for (const cell of track.in(ALL_TIME)) {
-      const row = integersIn(cell);
-      for (let i = 0; i < row.length; i++) totals[i] = ((totals[i] ?? 0) + row[i]!) | 0;
-    }
-  return totalsChecksum(name, totals);
 }
 
 /** The whole sum can exceed 2^53, and its rounding would then depend on the cells. */

@@ -42,6 +42,9 @@ export class KeyUseRecorder {
   /** The cell of the last use, and its start. */
   private cell: GaugeCell | undefined = undefined;
   private start: Instant = -0;
+  /** The start of the latest cell, and the index from which on its entries lie. */
+  private newestStart: Instant = Number.NEGATIVE_INFINITY;
+  private newestFrom = 0;
 
   constructor(private readonly timeline: Timeline) {}
 
@@ -52,6 +55,7 @@ export class KeyUseRecorder {
     if (cell !== this.cell) {
       this.cell = cell;
       this.start = this.timeline.borders[cellAt(this.timeline, at)]!;
+      if (this.start > this.newestStart) [this.newestStart, this.newestFrom] = [this.start, this.end];
     }
     const index = this.entryOf(known ?? this.addKey(key, keyClass)) + AREA;
     this.entries[index]! += area;
@@ -74,6 +78,11 @@ export class KeyUseRecorder {
     const { entries, start } = this;
     let later = -1;
     let index = this.latest[number]!;
+    // This avoids reading an old entry, which is no longer in the processor's cache.
+    if (index < this.newestFrom && start === this.newestStart) {
+      this.latest[number] = this.addEntry(number, index);
+      return this.end - ENTRY;
+    }
     for (; index >= 0 && entries[index + START]! > start; index = entries[index + EARLIER]! | 0)
       later = index;
     if (index >= 0 && entries[index + START] === start) return index;
@@ -107,7 +116,7 @@ export class KeyUseRecorder {
     this.classes = [];
     this.latest = [];
     this.entries = NO_ENTRIES;
-    this.end = 0;
+    this.end = this.newestFrom = 0;
     for (const [key, old] of numbers) {
       if (totals[old]! <= median) continue;
       const number = this.addKey(key, classes[old]);

@@ -50,7 +50,8 @@ export class Tier implements Carrier {
   readonly direct: DirectCalls;
   /** By node id. A node has none before its first start, or if its model runs unchanged. */
   readonly servers = objectList<Endpoint | undefined>();
-  readonly network: Network;
+  /** Without the initial value, V8 compiles the path of a request again when the network of an earlier run is collected. */
+  readonly network = undefined as unknown as Network;
   /** Set in a run with spans. It attributes a call without a parent to the latest work, so it must learn of untraced work too. */
   readonly visits: RequestObserver | undefined;
   /** The ids of the unanswered requests that models have sent without the call engine. */
