@@ -1,95 +1,103 @@
 /**
- * A broker on one node that no fault affects. It keeps the model's state and functions, and gives them a context whose
- * confirmations, deliveries and syncs take the short paths of the tier.
+ * A broker on one node that no fault affects. It keeps the model's state, and calls the model's functions for all but the usual
+ * cases, which are in `direct.ts` and `effects.ts`.
  */
 
-import type { Json, Message, NodeId, Request as RequestMessage } from '../../../src/model/index.js';
+import type { Reply, Request as RequestMessage } from '../../../src/model/index.js';
 import {
-  Action,
   type Behaviour,
   byIndex,
-  Courier,
-  failure,
+  type Dispatcher,
   itemAt,
-  NodeContext,
-  OK,
+  type Node,
   type Op,
-  type Outcome,
-  promote,
   putAt,
-  Request,
+  type Request,
   type Server,
 } from '../../../src/sim/compiled/index.js';
-import type { Synced } from '../../kit/group-commit.js';
 import { COMMANDS } from '../queue/admin.js';
 import { onReply } from '../queue/channels.js';
 import { journalSynced, syncJournal } from '../queue/journal.js';
 import { afterChanges, proceed, start } from '../queue/node.js';
 import { propose } from '../queue/propose.js';
 import { messageOf, onRequest } from '../queue/requests.js';
-import type { Ctx, MessageOfKind, Publish, State } from '../queue/types.js';
+import type { Ctx, MessageOfKind, QueueMessage, State } from '../queue/types.js';
 import { queue } from '../queue.js';
+import { BrokerContext } from './context.js';
 import { DirectMessage, DirectMessages, mayBeDirect } from './direct.js';
 import { hasUsualEffects, UsualEffects } from './effects.js';
+import { Watchers } from './watchers.js';
 
-type Handler = (state: State, message: unknown, ctx: Ctx) => void;
+type Handler = (state: State, message: QueueMessage, ctx: Ctx) => void;
 
 /** The frequent messages and timers whose handlers do not read the items of the queue. */
 const WITHOUT_ITEMS = ['resend', 'watch-consumers', 'pong'];
 
-const admitsAtOnce = ({ storing }: State, { params }: Ctx): boolean =>
-  storing.length < params.publishWindow && params.overflow !== 'block';
-
-export class Broker implements Behaviour {
+export class Broker implements Behaviour, Dispatcher {
   private readonly ctx: Ctx;
+  private readonly watchers: Watchers;
   private state = undefined as unknown as State;
   private usual: UsualEffects | undefined = undefined;
   private direct: DirectMessages | undefined = undefined;
   /** By node id, whether the broker has a connection to it. */
   private readonly connected = byIndex<boolean>();
-  /** The operation of the last request, if that was a publish. */
+  /** The last operation that was a publish. */
   private publishOp: Op | undefined = undefined;
 
   constructor(private readonly server: Server) {
     this.ctx = new BrokerContext(server, this) as unknown as Ctx;
+    this.watchers = new Watchers(server);
   }
 
   start(): State {
-    const state = start(this.server.node.ctx);
+    const { server, ctx } = this;
+    const state = start(server.node.ctx);
     state.journal.isKept = false;
     this.state = state;
-    for (const id of [...state.consumers.keys(), ...this.ctx.params.deadLetters])
-      putAt(this.connected, id, true);
-    if (hasUsualEffects(state, this.ctx)) this.usual = new UsualEffects(this.server, state, this.ctx);
-    if (this.usual !== undefined && mayBeDirect(state.queue, this.ctx.params)) {
-      this.direct = new DirectMessages(state);
-      this.server.tier.loop.onReturn.push(this.promote.bind(this));
-    }
+    for (const id of [...state.consumers.keys(), ...ctx.params.deadLetters]) putAt(this.connected, id, true);
+    if (!hasUsualEffects(state, ctx)) return state;
+    this.usual = new UsualEffects(server, state, ctx);
+    if (!mayBeDirect(state.queue, ctx.params)) return state;
+    this.direct = new DirectMessages(state);
+    server.tier.loop.onReturn.push(this.promote.bind(this));
     return state;
   }
 
-  /** A consumer that publishes does so over its connection. */
-  departs(request: Request): boolean {
-    const { server } = this;
-    const { from, extras } = request;
-    const { observers } = server.tier.world;
-    if (itemAt(this.connected, from) === true) return false;
-    if (request.outcome !== undefined) observers?.sent(server.id, from, request.reply());
-    else {
-      // An observer asks the call engine for the identity that such a request has lost.
-      if (extras?.call !== undefined) promote(request);
-      observers?.sent(from, server.id, extras?.message ?? request.shared);
-    }
+  needsIdentity(): boolean {
     return true;
   }
 
+  // ---- what leaves a node
+
+  /** A consumer that publishes does so over its connection. */
+  departs(request: Request): boolean {
+    if (itemAt(this.connected, request.from) === true) return false;
+    if (request.outcome === undefined) this.watchers.requestLeaves(request, this.isPublish(request));
+    else this.watchers.replyLeaves(request);
+    return true;
+  }
+
+  requestLeaves(consumer: Node, request: RequestMessage): void {
+    this.watchers.deliveryLeaves(consumer, request);
+  }
+
+  replyLeaves(request: Request): void {
+    this.watchers.replyLeaves(request);
+  }
+
+  private isPublish({ op }: Request): boolean {
+    if (op !== this.publishOp && !COMMANDS.includes(op.name)) this.publishOp = op;
+    return op === this.publishOp;
+  }
+
+  // ---- events
+
   receive(request: Request): void {
-    const { server } = this;
+    const { server, state, ctx } = this;
+    const { publishWindow, overflow } = ctx.params;
     if (server.isWatched === false) server.tier.world.observers?.received(server.node, request.shared);
-    const { state, ctx } = this;
-    if (request.op !== this.publishOp && !COMMANDS.includes(request.f)) this.publishOp = request.op;
-    if (request.op === this.publishOp && state.waiting.length === 0 && admitsAtOnce(state, ctx))
-      this.publish(request);
+    const isAdmitted = state.waiting.length === 0 && state.storing.length < publishWindow && overflow !== 'block';
+    if (isAdmitted && this.isPublish(request)) this.publish(request);
     else {
       this.promote();
       onRequest(state, request.shared, ctx);
@@ -98,37 +106,44 @@ export class Broker implements Behaviour {
   }
 
   private publish(request: Request): void {
-    const message = messageOf(request.shared, this.ctx);
+    const { ctx } = this;
+    const message = messageOf(request.shared, ctx);
     const direct = this.direct?.publish(message, request);
     if (direct === undefined) {
       this.promote();
-      propose(this.state, { kind: 'publish', message }, this.ctx, request.shared);
-    } else if (this.ctx.params.deliverEarly === true)
-      this.usual!.send(direct.consumer.node, message, direct.id);
+      propose(this.state, { kind: 'publish', message }, ctx, request.shared);
+    } else if (ctx.params.deliverEarly === true) this.usual!.send(direct.consumer.node, message, direct.id);
   }
 
-  replied(reply: MessageOfKind<'reply'>): void {
-    const { state, direct, ctx } = this;
+  succeeded(request: Request): void {
+    const { direct, state, ctx } = this;
+    const tag = request.id - state.epoch;
     const now = ctx.wallClock();
-    const message = direct?.find(reply.id - state.epoch);
-    const isAck = reply.status === 'ok' && direct?.isCalm(now) === true;
-    if (isAck && message !== undefined && message.request === undefined) direct!.acknowledge(message, now);
-    else {
-      if (!isAck || message !== undefined) this.promote();
-      onReply(state, reply, ctx);
+    if (direct?.tryAcknowledge(tag, now) !== true) {
+      // The acknowledgement of another message does not concern the direct ones, because nothing waits while they exist.
+      if (direct?.has(tag) || !direct?.isCalm(now)) this.promote();
+      onReply(state, request.reply() as MessageOfKind<'reply'>, ctx);
     }
     this.catchUp();
   }
 
-  /** Passes a message or a timer to the model's handler. */
-  handle(message: MessageOfKind<string>): void {
+  replied(reply: Reply): void {
+    this.promote();
+    onReply(this.state, reply as MessageOfKind<'reply'>, this.ctx);
+    this.catchUp();
+  }
+
+  synced(writes: number): void {
+    journalSynced(this.state, writes, this.ctx);
+    if (!this.flush()) this.proceedInModel();
+  }
+
+  /** Passes a message or a timer of the general engine to the model's handler. */
+  handle(message: QueueMessage): void {
     const { kind } = message;
+    const handler = (queue.on as Record<string, Handler>)[kind]!;
     if (!WITHOUT_ITEMS.includes(kind) || !this.direct?.isCalm(this.ctx.wallClock())) this.promote();
-    (queue.on as Record<string, Handler>)[kind]!(
-      this.state,
-      message,
-      kind === 'request' ? this.ctx : this.server.node.ctx,
-    );
+    handler(this.state, message, kind === 'request' ? this.ctx : this.server.node.ctx);
   }
 
   /** Brings the model's state up to date. */
@@ -136,10 +151,7 @@ export class Broker implements Behaviour {
     this.direct?.promote();
   }
 
-  synced(writes: number): void {
-    journalSynced(this.state, writes, this.ctx);
-    if (!this.flush()) this.proceedInModel();
-  }
+  // ---- the journal
 
   /** Does the work that is due after each event. */
   catchUp(): void {
@@ -178,87 +190,5 @@ export class Broker implements Behaviour {
       usual.published(request.shared);
       usual.delivered(direct.consumer.node, message, direct.id);
     }
-  }
-
-  needsIdentity(): boolean {
-    return true;
-  }
-}
-
-class BrokerContext extends NodeContext {
-  private readonly couriers = byIndex<Courier>();
-  /** The last write of the sync that `syncEnd` stands for, or 0. */
-  private syncing = 0;
-  private readonly syncEnd = new Action(this.endSync.bind(this));
-
-  constructor(
-    private readonly server: Server,
-    private readonly broker: Broker,
-  ) {
-    const { world } = server.tier;
-    const { members, params, timers } = server.node.ctx;
-    super(world, server.id, members, server.id);
-    this.attach();
-    Object.assign(this, { params, timers });
-    this.disk.sync = this.startSync.bind(this);
-  }
-
-  override ok(request: RequestMessage, value: Json): void {
-    if (request instanceof Request) this.answer(request, OK, value);
-    else super.ok(request, value);
-  }
-
-  override fail(request: RequestMessage, error: string): void {
-    if (request instanceof Request) this.answer(request, failure(error), null);
-    else super.fail(request, error);
-  }
-
-  private answer(request: Request, outcome: Outcome, value: Json): void {
-    const { server } = this;
-    request.outcome = outcome;
-    request.result = value;
-    // Such a request has not come over a connection, or it would have been a message.
-    if (request.extras === undefined && request.caller !== undefined && server.tier.tryTransmit(request))
-      server.tier.world.observers?.sent(server.id, request.from, request.reply());
-    else {
-      // With extras, the reply is passed to `departs`.
-      request.withExtras();
-      server.respond(request, outcome, value);
-    }
-  }
-
-  /** A dead letter is sent again with the same id. */
-  override send(to: NodeId, message: Message): void {
-    const { tier, node } = this.server;
-    const isDelivery = message.kind === 'request' && (message as Publish).diedIn === undefined;
-    if (!isDelivery || tier.world.spans !== undefined || tier.world.trace !== undefined || to === node.id) {
-      super.send(to, message);
-      return;
-    }
-    const { couriers, broker } = this;
-    const courier =
-      itemAt(couriers, to) ??
-      putAt(
-        couriers,
-        to,
-        new Courier(tier, node, tier.world.nodes[to]!, broker.replied.bind(broker) as never),
-      );
-    courier.send(message as RequestMessage);
-  }
-
-  /** A sync that replaces a slow one takes the usual path. */
-  private startSync(done: Message, isGroupCommit: boolean): void {
-    if (this.syncing > 0) {
-      this.server.node.ctx.disk.sync(done, isGroupCommit);
-      return;
-    }
-    this.syncing = (done as Synced).writes;
-    this.server.startSync(this.syncEnd);
-  }
-
-  private endSync(): void {
-    const { syncing } = this;
-    this.syncing = 0;
-    this.broker.synced(syncing);
   }
 }

@@ -135,17 +135,20 @@ export class DirectMessages {
   }
 
   /** Does what `onReply` does with a success, if that is for a direct message whose publish has been confirmed. */
-  acknowledge(direct: DirectMessage, now: Instant): void {
+  tryAcknowledge(tag: number, now: Instant): boolean {
     const { queue, subscription } = this;
+    const direct = this.byTag.find(tag);
+    if (direct === undefined || direct.request !== undefined || !this.isCalm(now)) return false;
     this.append(direct, now);
     this.remove(direct);
     subscription.acknowledged++;
     subscription.unacked--;
     vacate(queue, subscription, direct.consumer);
+    return true;
   }
 
-  find(tag: number): DirectMessage | undefined {
-    return this.byTag.find(tag);
+  has(tag: number): boolean {
+    return this.byTag.find(tag) !== undefined;
   }
 
   /** Its acknowledgement has been stored. */

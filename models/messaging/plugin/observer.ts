@@ -61,11 +61,9 @@ interface Part {
   readonly entries: OpenEntries | undefined;
   /** Stands for its name in packed messages. */
   number: number | undefined;
-  /** The last operation whose name has shown it to be a publish. */
-  publish: string | undefined;
 }
 
-class Deliveries implements Observation<readonly Flow[]> {
+export class Deliveries implements Observation<readonly Flow[]> {
   /** The messages of each broker and the writes of each source, by id. */
   private readonly entries = new Map<ObservedGroup, OpenEntries>();
   private readonly packer = new Packer();
@@ -220,7 +218,35 @@ class Deliveries implements Observation<readonly Flow[]> {
     // although the producer intends to send one message.
     const sent = this.take(request, sender, receiver);
     sent.messageId = deliverySlot.of(request)?.id ?? this.run.operationSeedOf(sender.id, id) ?? operationSeed;
-    if (!this.followsCalls && isDelivery !== isPublish && this.defer(sent, isDelivery)) return;
+    const isPlain =
+      isDelivery !== isPublish &&
+      operationSeed === sent.messageId &&
+      !deliverySlot.of(request)?.redelivered &&
+      this.brokerAt(isDelivery ? sender : receiver)?.transactionOf?.(request) === undefined;
+    this.follow(sent, isPlain, isDelivery);
+  }
+
+  /**
+   * Does what `sent` does for a new request outside a transaction, whose seed is the id of its message. It is a publish or a first
+   * delivery.
+   */
+  sentPlain(sender: Node, receiver: Node, request: Request, isDelivery: boolean): void {
+    if (isDelivery && this.partOf(receiver).entries !== undefined) {
+      this.requested(sender, receiver, request);
+      return;
+    }
+    const sent = this.take(request, sender, receiver);
+    sent.messageId = request.operationSeed;
+    this.follow(sent, true, isDelivery);
+  }
+
+  /** Does what `sent` does for a reply that is a plain success. */
+  succeeded(id: number): void {
+    if (!this.packsDeferred(id)) this.replied({ id, status: 'ok' });
+  }
+
+  private follow(sent: Sent, isPlain: boolean, isDelivery: boolean): void {
+    if (isPlain && this.followsCalls === false && this.defer(sent, isDelivery)) return;
     this.track(sent);
     this.recycle(sent);
   }
@@ -248,15 +274,13 @@ class Deliveries implements Observation<readonly Flow[]> {
   private defer(sent: Sent, isDelivery: boolean): boolean {
     const { request, messageId } = sent;
     const broker = isDelivery ? sent.sender : sent.receiver;
-    const { entries, trait } = this.partOf(broker);
+    const { entries } = this.partOf(broker);
     const place = entries!.placeOf(messageId);
     const known = entries!.values[place];
     const isFirst = isDelivery
       ? typeof known === 'number' && !this.packer.isDelivered(known)
       : known === undefined && hasPlainBody(request);
-    if (!isFirst || request.operationSeed !== messageId || deliverySlot.of(request)?.redelivered)
-      return false;
-    if (trait?.transactionOf?.(request) !== undefined) return false;
+    if (!isFirst) return false;
     sent.entries = entries;
     sent.place = place;
     sent.packedAt = known as number | undefined;
@@ -265,7 +289,10 @@ class Deliveries implements Observation<readonly Flow[]> {
     return true;
   }
 
-  private packDeferred(open: Sent): void {
+  /** A request has succeeded. Returns whether it was deferred, and is now packed. */
+  private packsDeferred(id: number): boolean {
+    const open = this.open.find(id);
+    if (!(open instanceof Sent) || open.receipts !== 1 || this.position >= POSITIONS_MAX) return false;
     const { request, sender, receiver, entries, place, packedAt } = open;
     const { packer } = this;
     const index = packedAt ?? packer.begin(request, this.topicOf(receiver, request));
@@ -280,6 +307,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     entries!.values[place] = index;
     this.open.remove(open);
     this.recycle(open);
+    return true;
   }
 
   private numberOf(node: Node): number {
@@ -368,14 +396,9 @@ class Deliveries implements Observation<readonly Flow[]> {
   }
 
   private replied({ id, status, error, duplicated }: Omit<Reply, 'kind' | 'value'>): void {
-    const open = this.open.find(id);
-    if (open === undefined) return;
-    const isPlain = status === 'ok' && error === undefined && !duplicated && this.position < POSITIONS_MAX;
-    if (isPlain && open instanceof Sent && open.receipts === 1) {
-      this.packDeferred(open);
-      return;
-    }
-    const seen = this.seen(id)!;
+    if (status === 'ok' && error === undefined && !duplicated && this.packsDeferred(id)) return;
+    const seen = this.seen(id);
+    if (seen === undefined) return;
     const { transfer, effect } = seen;
     // Keep tracking the request if another response may follow. A connection reset can arrive before the real
     // response, and a duplicated request receives two responses.
@@ -434,7 +457,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     const { parts } = this;
     while (parts.length <= id) parts.push(undefined);
     const trait = brokerTrait.of(group.model);
-    parts[id] = { trait, entries: this.entries.get(group), number: undefined, publish: undefined };
+    parts[id] = { trait, entries: this.entries.get(group), number: undefined };
     return parts[id];
   }
 
@@ -458,13 +481,11 @@ class Deliveries implements Observation<readonly Flow[]> {
     const { f } = request;
     const part = this.partOf(receiver);
     if (sender.group === receiver.group || part.entries === undefined) return false;
-    if (f === part.publish) return true;
     const broker = part.trait;
     if (broker === undefined) return !this.run.kinds.isRead(f);
     const { publishes, commands } = broker;
     if (typeof publishes === 'function') return publishes({ ...request, f: this.run.kinds.kindOf(f) });
-    if (publishes?.includes(f) ?? !commands?.includes(f)) part.publish = f;
-    return f === part.publish;
+    return publishes?.includes(f) ?? !commands?.includes(f);
   }
 
   private entry(

@@ -1,16 +1,27 @@
 /**
  * Carries the requests that a model sends over a connection, such as the deliveries of a broker, and their replies.
  *
- * It equals `ctx.send`, `Pipes.send` and `Callers.respond`, and leaves a message to them if a fault or a trace may concern it.
+ * It equals `ctx.send`, `Pipes.send` and `Callers.respond`, and leaves a message to them if a fault may concern it.
  */
 
 import type { FlowRecorder } from '../../analysis/record/flow.js';
-import type { Message, Reply, Request as RequestMessage } from '../../model/index.js';
+import type { NodeId, Reply, Request as RequestMessage } from '../../model/index.js';
 import type { Node } from '../world/node.js';
 import type { Pipe } from '../world/pipes.js';
 import { Action } from './loop.js';
-import type { Request } from './request.js';
+import type { Event } from './queues.js';
+import { OK, type Request, type Sender } from './request.js';
 import type { Tier } from './tier.js';
+
+/** The sender's side of a courier. No fault may affect that node. */
+export interface Dispatcher {
+  /** A request or its reply leaves. These do what `observers.sent` does. */
+  requestLeaves(receiver: Node, request: RequestMessage): void;
+  replyLeaves(request: Request): void;
+  /** A reply arrives. */
+  succeeded(request: Request): void;
+  replied(reply: Reply): void;
+}
 
 /** One direction of the connection. Messages arrive in the order in which they were sent. */
 interface Direction {
@@ -18,10 +29,10 @@ interface Direction {
   readonly last: { at: number };
 }
 
-/** A message on its way. The object is used again. */
+/** A request on its way. The object is used again. */
 class Trip {
   readonly arrival = new Action(this.arrive.bind(this), true);
-  message: Message | undefined = undefined;
+  message: RequestMessage | undefined = undefined;
   nextFree: Trip | undefined = undefined;
 
   constructor(private readonly courier: Courier) {}
@@ -31,72 +42,89 @@ class Trip {
   }
 }
 
-export class Courier {
+export class Courier implements Sender {
+  readonly from: NodeId;
   private readonly there: Direction;
   private readonly back: Direction;
   private flow: FlowRecorder | undefined = undefined;
   private free: Trip | undefined = undefined;
 
-  /** @param replied handles a reply at the sender, which no fault may affect */
   constructor(
     private readonly tier: Tier,
     private readonly sender: Node,
     private readonly receiver: Node,
-    private readonly replied: (reply: Reply) => void,
+    private readonly dispatcher: Dispatcher,
   ) {
     const { pipes, network } = tier.world;
     const directionOf = (from: Node, to: Node) => ({
       pipe: pipes!.pipe(from.id, to.id),
       last: network.lastArrivalOf(from.id, to.id),
     });
+    this.from = sender.id;
     this.there = directionOf(sender, receiver);
     this.back = directionOf(receiver, sender);
   }
 
   /** No two requests may have the same id. */
   send(request: RequestMessage): void {
-    this.carry(this.there, request);
-    this.flow ??= this.tier.world.work.edgeOf(this.sender, this.receiver);
-    this.flow.sentOneWay();
-  }
-
-  /** The receiver has responded to a request that has come from here. */
-  responded(origin: RequestMessage, request: Request): void {
-    const reply = request.reply();
-    this.tier.world.work.responded(this.receiver, origin, reply.status, reply.error);
-    this.carry(this.back, reply);
-  }
-
-  private carry({ pipe, last }: Direction, message: Message): void {
-    const { tier } = this;
-    const { world, loop, network } = tier;
-    const { from, to } = pipe;
-    if (pipe.blocked !== undefined || tier.mayDisturb(from, to)) {
-      world.send(from, to, message);
-      return;
+    const { tier, sender, receiver } = this;
+    if (this.isDisturbed(this.there)) tier.world.send(sender.id, receiver.id, request);
+    else {
+      const trip = this.free ?? new Trip(this);
+      this.free = trip.nextFree;
+      trip.message = request;
+      this.dispatcher.requestLeaves(receiver, request);
+      this.carry(this.there, trip.arrival);
     }
-    world.observers?.sent(from, to, message);
-    network.sent++;
-    last.at = Math.max(loop.now + network.latency(from, to), last.at + 1);
-    const trip = this.free ?? new Trip(this);
-    this.free = trip.nextFree;
-    trip.message = message;
-    loop.afterLatency(last.at - loop.now, trip.arrival);
+    this.flow ??= tier.world.work.edgeOf(sender, receiver);
+    this.flow.sentOneWay();
   }
 
   arrived(trip: Trip): void {
     const { tier, receiver } = this;
-    const message = trip.message as RequestMessage | Reply;
+    const message = trip.message!;
     trip.nextFree = this.free;
     this.free = trip;
     tier.network.delivered++;
-    if (message.kind === 'reply') this.replied(message);
-    else if (receiver.plain === false || receiver.listener !== undefined || !tier.adopts(receiver.id))
+    if (receiver.plain === false || receiver.listener !== undefined || !tier.adopts(receiver.id))
       tier.world.deliver(receiver, this.sender.id, message);
     else {
       tier.world.work.arrived(receiver, message, Number(receiver.group !== this.sender.group));
       tier.world.work.received(receiver, message);
       tier.adopt(message, receiver.id, this);
     }
+  }
+
+  /** The receiver has responded to a request that has come from here. That request travels back as the reply. */
+  responded(origin: RequestMessage, request: Request): void {
+    const { tier, receiver } = this;
+    const reply = request.outcome === OK ? undefined : request.reply();
+    tier.world.work.responded(receiver, origin, reply?.status ?? 'ok', reply?.error);
+    if (this.isDisturbed(this.back)) {
+      tier.world.send(receiver.id, this.from, reply ?? request.reply());
+      tier.recycle(request);
+    } else {
+      request.sender = this;
+      this.dispatcher.replyLeaves(request);
+      this.carry(this.back, request);
+    }
+  }
+
+  returned(request: Request): void {
+    this.tier.network.delivered++;
+    if (request.outcome === OK) this.dispatcher.succeeded(request);
+    else this.dispatcher.replied(request.reply());
+    this.tier.recycle(request);
+  }
+
+  private isDisturbed({ pipe }: Direction): boolean {
+    return pipe.blocked !== undefined || this.tier.mayDisturb(pipe.from, pipe.to);
+  }
+
+  private carry({ pipe, last }: Direction, event: Event): void {
+    const { loop, network } = this.tier;
+    network.sent++;
+    last.at = Math.max(loop.now + network.latency(pipe.from, pipe.to), last.at + 1);
+    loop.afterLatency(last.at - loop.now, event);
   }
 }

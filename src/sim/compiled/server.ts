@@ -186,7 +186,6 @@ export class Server implements Endpoint {
     const origin = request.extras?.origin;
     if (origin !== undefined && request.extras!.courier !== undefined) {
       request.extras!.courier.responded(origin, request);
-      tier.recycle(request);
       return false;
     }
     if (origin !== undefined) {

@@ -32,6 +32,12 @@ export class FamilyObservers {
     this.running = wanted.observers.map(({ observer, ...purpose }) => observer.start({ ...run, ...purpose }));
   }
 
+  /** The observation of this observer, if no other observer follows messages. */
+  alone(observer: FamilyObserver): Observation<unknown> | undefined {
+    const own = this.running[this.wanted.observers.findIndex((each) => each.observer === observer)];
+    return this.running.every((each) => each === own || each.sent === undefined) ? own : undefined;
+  }
+
   sent(from: NodeId, to: NodeId, message: Message): void {
     for (let i = 0; i < this.running.length; i++) this.running[i]!.sent?.(from, to, message);
   }

@@ -25,6 +25,8 @@ export class IdTable<Value> {
   /** The index of an id in `values`. A new id is added, and the caller must give it a value. */
   placeOf(id: number): number {
     const { ids } = this;
+    // The newest id is often needed again.
+    if (ids.length > 0 && ids[ids.length - 1] === id) return ids.length - 1;
     const slot = this.slotOf(id);
     const mask = this.slots.length - 1;
     if (this.slots[slot] !== 0) return (this.slots[slot]! & mask) - 1;
