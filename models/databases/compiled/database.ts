@@ -95,7 +95,6 @@ function undisturbed(): LoweredGroup {
 
 const recoverable = (written = new WrittenKeys()): LoweredGroup => ({
   behaviourOf: (server) => new Database(server, new RecoverableStorage(server, written)),
-  generalStations: ['replay'],
   init: (server, durable) => startWith(storageOf(server) as RecoverableStorage, durable, server.node.ctx),
   after: (server) => storageOf(server).flush!(),
   on: { tick },

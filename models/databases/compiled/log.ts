@@ -23,7 +23,7 @@ import { remember } from '../../kit/transactions/data.js';
 import { protocolParams } from '../database/streaming.js';
 import type { Ctx } from '../database/types.js';
 import type { Storage } from './storage.js';
-import { type Write, Writes } from './writes.js';
+import { responseTo, type Write, Writes } from './writes.js';
 import { WrittenKeys } from './written-keys.js';
 
 /** With replicas, the first entry begins the epoch, and writes nothing. */
@@ -197,7 +197,7 @@ class Primary extends Member {
     while (this.applied < Math.min(this.durable, copied)) {
       const entry = this.applyNext();
       if (entry !== undefined) {
-        remember(this.writes!, entry.response());
+        remember(this.writes!, responseTo(entry.job.request.identity!, entry.value));
         this.writes!.committed(entry);
       } else {
         this.writes = new Writes(server, this, new Map());

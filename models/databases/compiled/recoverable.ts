@@ -12,31 +12,36 @@ import {
   type SessionResponse,
   type Version,
 } from '../../kit/transactions/data.js';
-import { newNumber, termOf } from '../../kit/transactions/shards.js';
 import { type Arbiter, arbiterOf } from '../database/arbiter.js';
 import type { Command } from '../database/contents.js';
-import { ONE_SHARD, type Writer } from '../database/start.js';
+import type { Writer } from '../database/start.js';
 import { StreamingLog, type StreamingMessage } from '../database/streaming.js';
 import type { State } from '../database/types.js';
 import type { Storage } from './storage.js';
 import { LogTransport } from './transport.js';
-import { type Write, Writes } from './writes.js';
+import { responseTo, type Write, Writes } from './writes.js';
 import type { WrittenKeys } from './written-keys.js';
 
 const NONE: readonly never[] = [];
 
 /**
  * A write as a command of the log, and as the version of its row at every node. A log cannot be freed while a node is down, so
- * the write has no further objects. Under read committed, nothing reads the timestamps or the older versions.
+ * the write has no further objects. Under read committed, nothing reads the number of its transaction, the timestamps or
+ * the older versions.
  */
 class LoggedWrite implements Version {
   constructor(
     readonly id: number,
-    readonly transaction: number,
+    readonly term: number,
     readonly key: Json,
     readonly value: Json,
-    readonly response: SessionResponse,
+    readonly session: number,
+    readonly sequence: number,
   ) {}
+
+  get response(): SessionResponse {
+    return responseTo(this, this.value);
+  }
 
   get kind(): 'transaction' {
     return 'transaction';
@@ -45,8 +50,7 @@ class LoggedWrite implements Version {
     return 'write';
   }
   get record(): LogRecord {
-    const { transaction: id, response } = this;
-    return { kind: 'commit', id, commit: this, writes: [this], others: NONE, response };
+    return { kind: 'commit', id: 0, commit: this, writes: [this], others: NONE, response: this.response };
   }
   get at(): number {
     return 0;
@@ -117,12 +121,12 @@ export class RecoverableStorage implements Storage, Writer {
   }
 
   propose(write: Write): void {
-    const { leader, log } = this.state;
+    const { log } = this.state;
     const { key, value } = write;
-    const { operationSeed } = write.job.request.identity!;
+    const { operationSeed, session, sequence } = write.job.request.identity!;
     this.written.add(key);
     this.proposed.push(write);
-    log.propose(new LoggedWrite(operationSeed, newNumber(leader!), key, value, write.response()), true);
+    log.propose(new LoggedWrite(operationSeed, log.term, key, value, session, sequence), true);
   }
 
   /** Does what the model's state machine does with a write. */
@@ -133,8 +137,7 @@ export class RecoverableStorage implements Storage, Writer {
     remember(contents.data, command.response);
     contents.data.rows.set(key, command);
     contents.version++;
-    if (tier.world.storedValues !== undefined)
-      node.ctx.version(key, value, [termOf({ shards: ONE_SHARD }, command.transaction), contents.version]);
+    if (tier.world.storedValues !== undefined) node.ctx.version(key, value, [command.term, contents.version]);
     if (leader !== undefined) this.logged();
     return true;
   }

@@ -1,16 +1,18 @@
 /**
- * Carries the messages and the syncs of a node's streaming log as events of the compiled tier.
+ * Runs the messages, the syncs and the replay of a node's streaming log as events of the compiled tier.
  *
- * It equals `ctx.send` and `ctx.disk.sync`, and leaves an event to the world if a fault affects its link or its node.
+ * It equals `ctx.send`, `ctx.disk.sync` and `ctx.serve`, and leaves an event to the world if a fault affects its link or its node.
  */
 
-import type { Message, NodeId, Received } from '../../../src/model/index.js';
+import type { Duration, Message, NodeId, Received } from '../../../src/model/index.js';
 import {
   Action,
+  type Chore,
   ContextDisk,
   objectList,
   type Packet,
   type Server,
+  type Station,
 } from '../../../src/sim/compiled/index.js';
 import type { StreamingMessage, Transport } from '../database/streaming.js';
 
@@ -68,6 +70,8 @@ class Transit implements Packet {
 
 export class LogTransport implements Transport {
   readonly disk: LogDisk;
+  private readonly replay: Station;
+  private readonly replayEnd: Chore;
   private readonly unused = objectList<Transit>();
 
   constructor(
@@ -75,6 +79,13 @@ export class LogTransport implements Transport {
     readonly receive: Receive,
   ) {
     this.disk = new LogDisk(this);
+    this.replay = server.station('replay');
+    this.replayEnd = { done: receive.bind(undefined, server, { kind: 'replayed', from: server.id }) };
+  }
+
+  /** The protocol has no other work than the replay of an entry. */
+  serve(_resource: string, time: Duration): undefined {
+    this.replay.chore(time, this.replayEnd);
   }
 
   send(to: NodeId, message: Message): void {

@@ -55,12 +55,13 @@ export class Write implements Chore {
     this.done = writes.worked.bind(writes, this);
     this.jobClass = request.op.jobClass;
   }
-
-  response(): SessionResponse {
-    const { session, sequence } = this.job.request.identity!;
-    return { session, sequence, requestValue: this.value, status: 'ok', value: null };
-  }
 }
+
+/** What a session remembers of a write of this value. */
+export const responseTo = (
+  { session, sequence }: Pick<SessionResponse, 'session' | 'sequence'>,
+  requestValue: Json,
+): SessionResponse => ({ session, sequence, requestValue, status: 'ok', value: null });
 
 /** The work of waiters that wake up and lose the race for a lock. */
 const LOSERS: Chore = { done() {} };

@@ -172,7 +172,7 @@ const raceFor =
     return Math.floor(ctx.random() * waiters);
   };
 
-export const ONE_SHARD = [[0]];
+const ONE_SHARD = [[0]];
 
 function reportVersions(
   { record, f, token }: Command & { kind: 'transaction' },

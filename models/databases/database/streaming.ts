@@ -34,8 +34,8 @@ export type StreamingMessage = Exclude<ProtocolMessage, Request> | Replayed | Ha
 // biome-ignore lint/suspicious/noExplicitAny: the types of the database depend on this file
 type Host = Context<any>;
 
-/** What the protocol sends and writes through. It is the node's context, except in the compiled tier. */
-export type Transport = Pick<Host, 'send' | 'disk'>;
+/** What the protocol sends, writes and replays through. It is the node's context, except in the compiled tier. */
+export type Transport = Pick<Host, 'send' | 'disk' | 'serve'>;
 
 export class StreamingLog {
   readonly protocol: State;
@@ -234,7 +234,7 @@ function protocolContext(host: Host, transport: Transport): Ctx {
     monotonicClock: host.monotonicClock.bind(host),
     random: host.random.bind(host),
     persist: host.persist.bind(host),
-    serve: host.serve.bind(host),
+    serve: transport.serve.bind(transport),
     track: host.track.bind(host),
     meter: host.meter.bind(host),
     // The database announces a primary only when it has applied the log.

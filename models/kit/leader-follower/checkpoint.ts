@@ -38,11 +38,17 @@ export function advanceCheckpoint(leader: State, ctx: Ctx): void {
   if (leader.log.length <= BATCH_MIN || !ctx.disk.mayFree) return;
   const checkpoint = checkpointOf(ctx);
   if (checkpoint.keepsLog) return;
-  const nodes = [...checkpoint.nodes.values()];
+  let applied = Infinity;
+  for (const { state } of checkpoint.nodes.values())
+    applied = Math.min(applied, state.lastApplied, state.durableIndex);
   // One entry stays, because the monitor recognises a change of a log by its last entry.
-  const length = Math.min(...nodes.map(({ state }) => Math.min(state.lastApplied, state.durableIndex))) - 1;
+  if (applied - 1 - leader.freed.length >= BATCH_MIN && checkpoint.nodes.size === ctx.members.length)
+    freeUpTo(applied - 1, checkpoint, leader);
+}
+
+function freeUpTo(length: number, checkpoint: Checkpoint, leader: State): void {
+  const nodes = [...checkpoint.nodes.values()];
   const count = length - leader.freed.length;
-  if (count < BATCH_MIN || nodes.length < ctx.members.length) return;
   if (nodes.some(({ state }) => epochAt(state, length + 1) !== epochAt(leader, length + 1))) return;
   const starts = [...leader.freed.starts];
   for (const { index, epoch, command } of leader.log.slice(0, count)) {

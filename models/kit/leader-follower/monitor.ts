@@ -120,7 +120,7 @@ class Checks {
 
   private checkCommit(node: NodeId, was: Seen, state: State, now: Instant): Found {
     const { failovers, ledger } = this;
-    const newlyCommitted = entriesBetween(state, was.commitIndex, state.commitIndex).filter(isWrite);
+    const newlyCommitted = writesIn(entriesBetween(state, was.commitIndex, state.commitIndex));
     // A new leader also commits the entries that it inherited, which does not show that clients can write again. It
     // responds only after it has applied those entries.
     if (newlyCommitted.at(-1)?.epoch === state.epoch && state.lastApplied >= state.startIndex)
@@ -142,6 +142,8 @@ class Checks {
     return lost.length === 0 ? undefined : lostWrites(this.group, lost, node, state);
   }
 }
+
+const writesIn = (entries: readonly Entry[]) => (entries.every(isWrite) ? entries : entries.filter(isWrite));
 
 const checkEpoch = ({ name, check }: Group, node: NodeId, was: Seen, { epoch }: State): Found =>
   check(

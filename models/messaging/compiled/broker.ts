@@ -96,7 +96,8 @@ export class Broker implements Behaviour, Dispatcher {
     const { server, state, ctx } = this;
     const { publishWindow, overflow } = ctx.params;
     if (server.isWatched === false) server.tier.world.observers?.received(server.node, request.shared);
-    const isAdmitted = state.waiting.length === 0 && state.storing.length < publishWindow && overflow !== 'block';
+    const isAdmitted =
+      state.waiting.length === 0 && state.storing.length < publishWindow && overflow !== 'block';
     if (isAdmitted && this.isPublish(request)) this.publish(request);
     else {
       this.promote();
@@ -141,7 +142,7 @@ export class Broker implements Behaviour, Dispatcher {
   /** Passes a message or a timer of the general engine to the model's handler. */
   handle(message: QueueMessage): void {
     const { kind } = message;
-    const handler = (queue.on as Record<string, Handler>)[kind]!;
+    const handler = (queue.on as unknown as Record<string, Handler>)[kind]!;
     if (!WITHOUT_ITEMS.includes(kind) || !this.direct?.isCalm(this.ctx.wallClock())) this.promote();
     handler(this.state, message, kind === 'request' ? this.ctx : this.server.node.ctx);
   }

@@ -87,6 +87,8 @@ export type OperationListener = (operation: OpenOperation, ending: Ending, isDur
 /** A series that takes a value for each operation. It is faster than a listener, because a plain success needs no callback. */
 export interface OperationSeries {
   readonly track: { add(at: Instant, value: number, count: number): void };
+  /** The name or the class of keys of the operations that it takes, unless it takes all. */
+  readonly only: string | undefined;
   /** The value of a plain success, unless that is its latency. */
   readonly ofSuccess: number | undefined;
   readonly ofOthers: OperationListener;
@@ -201,13 +203,14 @@ export class OperationRecorder {
   }
 
   private write(operation: OpenOperation, ending: Ending): void {
-    const { flow: outside, duringFaults } = operation.part!;
+    const { flow: outside, duringFaults, name, keyClass } = operation.part!;
     const { faults } = this.options;
     const isDuringFaults = faults?.activeSince(operation.dueAt) === true;
     const flow = isDuringFaults ? duringFaults : outside;
     for (let i = 0; i < this.listeners.length; i++) this.listeners[i]!(operation, ending, isDuringFaults);
     for (let i = 0; i < this.series.length; i++) {
-      const { track, ofSuccess, ofOthers } = this.series[i]!;
+      const { track, only, ofSuccess, ofOthers } = this.series[i]!;
+      if (only !== undefined && only !== name && only !== keyClass) continue;
       if (ending !== OK) ofOthers(operation, ending, isDuringFaults);
       else if (ofSuccess !== undefined) track.add(operation.dueAt, ofSuccess, 1);
       else track.add(operation.dueAt, this.timeline.clock.now - operation.dueAt, 1);

@@ -13,7 +13,7 @@ import { resolutionOf, SliceRecorder, Slices } from '../../../analysis/record/sl
 import type { Track } from '../../../analysis/record/track.js';
 import type { VisitListener } from '../../../analysis/record/visits.js';
 import type { RunRecord } from '../../../analysis/run-record.js';
-import { greatest, put } from '../../../kernel/collect.js';
+import { greatest, interned, put } from '../../../kernel/collect.js';
 import type { Duration, Instant } from '../../../kernel/time.js';
 import type { Bound } from '../../../scenario/expectations/bound.js';
 import { holds } from '../../../scenario/expectations/holds.js';
@@ -269,7 +269,7 @@ export function listen(
     else add(dueAt, hasFailed ? Infinity : kernel.now - dueAt, 1, key);
     if (kind === 'max' && ending.isTimeout) slices?.at(dueAt).dropMaximum(dueAt);
   };
-  const isOfAll = wanted === undefined && during === 'always' && kind !== 'throughput';
+  const isPlain = during === 'always' && kind !== 'throughput';
   const ofVisit: VisitListener = ({ class: own, arrivedAt, served, delayed }, fate) => {
     if (wanted !== undefined && own !== wanted && fate !== 'refused') return;
     if (kind === 'utilisation' || kind === 'queue') add(arrivedAt, 0, 1, undefined);
@@ -284,7 +284,12 @@ export function listen(
   const operations = recorder.clients.get(of);
   if (station !== undefined)
     recorder.listenersOf({ group: of, name: station.resource, kind: 'units' }).visits.push(ofVisit);
-  else if (slices !== undefined && isOfAll)
-    operations?.series.push({ track: slices, ofSuccess: VALUES_OF_SUCCESS[kind], ofOthers: ofOperation });
+  else if (slices !== undefined && isPlain)
+    operations?.series.push({
+      track: slices,
+      only: wanted && interned(wanted),
+      ofSuccess: VALUES_OF_SUCCESS[kind],
+      ofOthers: ofOperation,
+    });
   else operations?.listeners.push(ofOperation);
 }
