@@ -1,6 +1,6 @@
 /** Both engines give the same operations and the same record. `slips.slow.test.ts` has the negative controls. */
 
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { engineOf } from '../../src/experiment/run/simulate/engine.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import { QUESTIONS, textOf as questionText } from '../corpus/questions.js';
@@ -16,6 +16,12 @@ const SEEDS = Array.from({ length: effort(1, 50) }, (_, i) => i + 1);
 
 test.each(partOf(SEEDS))(`the ${SYSTEMS} generated systems of seed %i agree`, (seed) => {
   expect(assertEnginesAgree(SYSTEMS, seed)).toBeGreaterThan(100 * SYSTEMS);
+});
+
+describe.each(['brokers', 'databases'] as const)('the generated %s', (family) => {
+  test.each(partOf(SEEDS))('of seed %i agree', (seed) => {
+    expect(assertEnginesAgree(SYSTEMS, seed, family)).toBeGreaterThan(100 * SYSTEMS);
+  });
 });
 
 test('at least 60 % of the corpus questions that are not hunts compile', () => {

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { compareEngines } from './difference.js';
 import { BACKLOG, CACHED, SPILLING, scenarioOf, TIED, TIMING_OUT } from './shortcuts.js';
-import { readSystem, systems } from './systems.js';
+import { FAMILIES, readSystem } from './systems.js';
 
 /**
  * Compares `count` systems that run compiled to their end, and returns the number of their operations.
@@ -13,17 +13,22 @@ import { readSystem, systems } from './systems.js';
 export function assertEnginesAgree(
   count: number,
   seed: number,
+  family: keyof typeof FAMILIES = 'systems',
   shrinks = process.env.SHRINK !== undefined,
 ): number {
   let all = 0;
-  const agree = fc.property(systems, fc.constantFrom(false, false, false, true), (system, isTraced) => {
-    const read = readSystem(system);
-    fc.pre(read !== undefined);
-    const { engine, operations, difference } = compareEngines(read.scenario, read.scenario.seed, isTraced);
-    fc.pre(engine.name === 'compiled');
-    all += operations;
-    if (difference !== undefined) throw new Error(`${difference}\n${read.text}`);
-  });
+  const agree = fc.property(
+    FAMILIES[family] as fc.Arbitrary<object>,
+    fc.constantFrom(false, false, false, true),
+    (system, isTraced) => {
+      const read = readSystem(system);
+      fc.pre(read !== undefined);
+      const { engine, operations, difference } = compareEngines(read.scenario, read.scenario.seed, isTraced);
+      fc.pre(engine.name === 'compiled');
+      all += operations;
+      if (difference !== undefined) throw new Error(`${difference}\n${read.text}`);
+    },
+  );
   fc.assert(agree, { numRuns: count, seed, unbiased: true, maxSkipsPerRun: 1, endOnFailure: !shrinks });
   return all;
 }

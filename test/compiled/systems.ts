@@ -338,7 +338,6 @@ export const GATEWAY = {
   retryAfterHeader: ['exact', 'none'],
 };
 
-/** The broker runs unchanged, so these are the parameters that change what its callers and consumers see. */
 const QUEUE = {
   like: ['rabbitmq', 'rabbitmq-quorum', 'nats-jetstream', 'bullmq'],
   subscribers: ['leaf', 'db'],
@@ -499,12 +498,12 @@ const BOUNDS = [
   'no-collapse',
 ];
 
+const RUN = { duration: ['1500ms', '2500ms'], warmUp: ['0s', '200ms'], seed: fc.nat(1000) };
+
 /** A scenario file as data. Not all of its settings fit together; see {@link readSystem}. */
-export const systems = some(
+const systems = some(
   {
-    duration: ['1500ms', '2500ms'],
-    warmUp: ['0s', '200ms'],
-    seed: fc.nat(1000),
+    ...RUN,
     operations: [{ view: 'read', buy: 'write' }],
     nodes: some({
       lb: some(
@@ -594,6 +593,105 @@ export const systems = some(
   },
   2,
 );
+
+/** These decide whether a message is direct, and when it is promoted. */
+const BROKER = {
+  ...QUEUE,
+  dispatch: ['rotation', 'random', 'single-active'],
+  prefetch: [1, 3, 50],
+  maxUnacked: [1, 4],
+  maxUnackedPerKey: [1],
+  requeue: ['back', 'in-place'],
+  lateAck: ['accept', 'ignore'],
+  visibilityTimeout: ['3ms', '10ms', '200ms', 'unlimited'],
+  visibilityTimeouts: [['8ms', '50ms']],
+  onTimeout: ['disconnect', 'stall'],
+  checkEvery: ['20ms'],
+  deliveryDelay: ['3ms', { write: '5ms' }],
+  messageTtl: ['4ms'],
+  queueLimit: [0, 1, 3],
+  queueLimitCounts: ['all'],
+  overflow: ['drop-head', 'drop-new', 'block'],
+  publishWindow: [1],
+  deliverEarly: [true],
+  measuredOperations: [['write']],
+};
+
+const NETWORK = { network: some({ latency: ['0ms', '2ms', 'exponential(1ms)'] }) };
+const faultsOn = (targets: readonly string[], maxLength: number, minLength = 0) =>
+  fc.array(
+    fc.oneof(
+      some({ ...when, crash: targets }, { every: ['400ms'], disk: ['lose'] }),
+      some({ ...when, slow: targets, by: [2.7, 20] }),
+      some({ ...when, pause: targets }),
+      some({ ...when, fail: targets }),
+      some({ ...when, partition: targets.map((each) => `isolate(${each})`) }),
+    ),
+    { minLength, maxLength },
+  );
+
+/** A broker that no fault affects, whose consumers often keep up. Few of {@link systems} have one. */
+const brokers = some(
+  {
+    ...RUN,
+    nodes: some({
+      api: some(
+        { model: ['service'], params: [{ operations: ['publish jobs'] }] },
+        { calls: some({ jobs: policy() }) },
+      ),
+      jobs: some(
+        { model: ['queue'], params: some({ consumers: ['inner'], maxDeliveries: [3] }, BROKER, 8) },
+        { disk: some({ sync: TIMES }) },
+      ),
+      inner: some({
+        model: ['service'],
+        count: FEW,
+        params: some({
+          threads: [2, 8],
+          operations: fc
+            .tuple(oneOf(TIMES), oneOf([[], [], ['fail 5%']]))
+            .map(([time, end]) => [`wait ${time}`, ...end]),
+        }),
+      }),
+      leaf: [{ model: 'service', params: { operations: ['wait 2ms'] } }],
+      hpa: [
+        undefined,
+        undefined,
+        {
+          model: 'autoscaler',
+          params: { group: 'inner', metric: 'backlog(jobs)', target: 1, max: 4, decisionInterval: '100ms' },
+        },
+      ],
+    }),
+    clients: some({ users: clients(['api', 'api', 'jobs']) }),
+    faults: faultsOn(['api', 'inner/1', 'inner'], 1),
+    expect: fc.subarray(['lag(jobs) < 1s', 'p99(jobs.done) < 1s', 'p99(jobs.wait) < 1s in every 300ms']),
+  },
+  { ...NETWORK, keyClasses: [{ hot: 'top(1)' }] },
+);
+
+/** A database with replicas, which faults affect while it is written. */
+const replicatedDatabases = some(
+  {
+    ...RUN,
+    nodes: some({
+      db: some(
+        { model: ['database'], count: [2, 3, 5], params: some({}, DATABASE, 2) },
+        { disk: some({ sync: TIMES }) },
+        2,
+      ),
+    }),
+    clients: some({ users: clients(['db']) }),
+    faults: faultsOn(['db', 'db/2', 'primary(db)', 'primary(db)'], 3, 1),
+    expect: fc.subarray(
+      BOUNDS.filter((each) => each.includes('(db')),
+      { maxLength: 2 },
+    ),
+  },
+  NETWORK,
+);
+
+export const FAMILIES = { systems, brokers, databases: replicatedDatabases };
 
 const REPAIRS_MAX = 40;
 

@@ -7,8 +7,7 @@
  */
 
 import type { Instant } from '../../../src/model/index.js';
-import { Waiting } from '../../../src/plugin.js';
-import type { Request } from '../../../src/sim/compiled/index.js';
+import { type Request, Waiting } from '../../../src/sim/compiled/index.js';
 import type { Deliver, Effect, StoredMessage } from '../queue/machine/commands.js';
 import { vacate } from '../queue/machine/consumers.js';
 import { markDelivered, occupy, takeTurn, timeoutOf } from '../queue/machine/dispatch.js';
@@ -52,16 +51,15 @@ export class DirectMessage implements Unsafe {
   get delivery(): Deliver {
     const { id: tag, message } = this;
     const { node: consumer, channel } = this.consumer;
-    const [subscription, position, redelivered] = [0, tag - 1, false];
     return {
       kind: 'deliver',
       consumer,
-      subscription,
-      position,
+      subscription: 0,
+      position: tag - 1,
       tag,
       channel,
       message,
-      redelivered,
+      redelivered: false,
       isFirst: true,
     };
   }

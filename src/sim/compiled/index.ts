@@ -5,6 +5,7 @@
  */
 
 export { objectList, put, withField } from '../../kernel/collect.js';
+export { Waiting } from '../../kernel/waiting.js';
 export { isZero } from '../../language/distributions/index.js';
 export type { Response } from '../calls/outgoing.js';
 export type { OperationSteps } from '../steps/compile.js';
