@@ -9,7 +9,7 @@ import type { Scenario } from '../../src/scenario/scenario.js';
 import { parsed } from '../support/evaluated.js';
 import { models } from '../support/small-scenario.js';
 import { compareEngines } from './difference.js';
-import { BALANCER, CACHE, DATABASE, GATEWAY } from './systems.js';
+import { BALANCER, BROKER, CACHE, DATABASE, GATEWAY } from './systems.js';
 
 const TEXT = `
 duration: 1s
@@ -221,11 +221,27 @@ test('both engines draw one key for each operation, which the warm start of a ca
   }
 });
 
+/** A cluster of brokers runs unchanged. */
+const OF_CLUSTERS = Object.fromEntries(
+  [
+    'replication',
+    'nodeTimeout',
+    'partitionHandling',
+    'connectTo',
+    'defect',
+    'electionTimeout',
+    'heartbeat',
+    'preVote',
+    'electionAfterCrash',
+  ].map((name) => [name, []]),
+);
+
 test.each([
   ['traffic/load-balancer', { ...BALANCER, upstream: [] }],
   ['caching/cache', CACHE],
   ['database', DATABASE],
   ['traffic/gateway', { ...GATEWAY, upstream: [], limit: [], burst: [] }],
+  ['messaging/queue', { ...BROKER, ...OF_CLUSTERS, consumers: [], maxDeliveries: [] }],
 ])('the generator has values for each parameter of %s that is accepted', (name, drawn) => {
   const lowering = builtinFamilies
     .flatMap(({ lowerings }) => lowerings)

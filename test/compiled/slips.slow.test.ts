@@ -10,16 +10,20 @@ const SYSTEMS_MAX = 150;
 /** A slip may make its copy loop forever, and the test runner cannot interrupt a synchronous call. */
 const COPY_MS_MAX = 600_000;
 
-/** The file in a folder `compiled/`, a text in it, and its replacement. */
+/** A file in a folder `compiled/`, a text in it, and its replacement. If two files have the name, the end of its path is given. */
 const SLIPS = {
   'a message loses a tie with work': ['loop', 'seqOf(this.firstInOrder) < seqOf(wheel.first)', 'false'],
   'simultaneous work ends in reverse order': ['wheel', 'next.at <= at', 'next.at < at'],
   'a queue admits one request too many': ['station', 'beyond < this.queue', 'beyond <= this.queue'],
   'waiting jobs are busy': ['level', 'cell.busy += present - waiting', 'cell.busy += present'],
   'a level that lasts for no time is a maximum': ['level', 'else if (time > 0)', 'else'],
-  'a timeout is 1 ns late': ['direct', 'request.sentAt + timeout', 'request.sentAt + timeout + 1'],
+  'a timeout is 1 ns late': [
+    'sim/compiled/direct',
+    'request.sentAt + timeout',
+    'request.sentAt + timeout + 1',
+  ],
   'the wait for a pool counts towards the timeout': [
-    'direct',
+    'sim/compiled/direct',
     'request.sentAt + timeout',
     'request.dueAt + timeout',
   ],
@@ -39,10 +43,10 @@ const SLIPS = {
     '',
   ],
   'a gateway counts only the requests that wait': ['gateway', 'if (this.hasQueue)', 'if (false)'],
-  'a database with faults loses its rows': ['recoverable', '[{ key, value }]', '[{ key, value: null }]'],
+  'a database with faults loses its rows': ['recoverable', 'contents.data.rows.set(key, command);', ''],
   'deliveries overtake each other': ['courier', ', last.at + 1)', ')'],
-  'a consumer does not end its job': ['courier', 'this.tier.world.work.responded(', 'void ('],
-  'a broker does not measure its syncs': ['broker', 'if (time > 0)', 'if (false)'],
+  'a consumer does not end its job': ['courier', 'tier.world.work.responded(', 'void ('],
+  'the syncs of a disk are not measured': ['server', 'if (time > 0)', 'if (false)'],
   'a queue for threads ignores priorities and keys': ['ordered', '!== id &&', '=== id &&'],
   'a running query is checked only once': [
     'database',
@@ -50,6 +54,32 @@ const SLIPS = {
     'if (hasClient) return;\n      ',
   ],
   'distance takes no time': ['tier', 'world.topology === undefined', 'true'],
+} as const;
+
+/** The generated brokers catch these. */
+const SLIPS_IN_BROKERS = {
+  'a reading misses the direct messages': ['broker', 'server.tier.loop.onReturn.push(', 'void ('],
+  'an autoscaler misses them': ['queue', '(behaviour as Broker).promote()', 'behaviour'],
+  'a direct message never times out': [
+    'messaging/compiled/direct',
+    ' || now + this.timeout < state.tickAt',
+    '',
+  ],
+  'a direct message ignores the limit of unacknowledged ones': [
+    'messaging/compiled/direct',
+    'subscription.unacked >= this.maxUnacked || ',
+    '',
+  ],
+  'a direct message is not delayed': ['messaging/compiled/direct', ' || message.delay > 0', ''],
+  'an acknowledged message has no duration': ['effects', 'this.done.reportElapsed(', 'void ('],
+  'the observer misses a success': ['watchers', 'this.deliveries.succeeded(', 'void ('],
+} as const;
+
+/** The generated databases catch these. */
+const SLIPS_IN_DATABASES = {
+  'a slow node syncs at full speed': ['transport', ' || node.slowness !== 1', ''],
+  'a partition lets the log through': ['transport', ' || tier.mayDisturb(id, to)', ''],
+  'a written key has no row': ['written-keys', '|= 1 << key', '|= 2 << key'],
 } as const;
 
 /** The systems of `shortcuts.ts` catch these. */
@@ -76,7 +106,8 @@ const SLIPS_IN_SHORTCUTS = {
 
 const DIFFERENCE = /:\n {2}general: .*\n {2}compiled: /;
 
-const onGenerated = (shrinks: boolean) => `assertEnginesAgree(${SYSTEMS_MAX}, 1, ${shrinks})`;
+const onGenerated = (shrinks: boolean, family = 'systems') =>
+  `assertEnginesAgree(${SYSTEMS_MAX}, 1, '${family}', ${shrinks})`;
 
 let copies = 0;
 
@@ -104,7 +135,11 @@ async function failureWith(
     plugins: [
       {
         name: 'slip',
-        setup: (each) => each.onLoad({ filter: new RegExp(`/compiled/${file}\\.ts$`) }, plant),
+        setup: (each) =>
+          each.onLoad(
+            { filter: new RegExp(`/${file.includes('/') ? '' : 'compiled/'}${file}\\.ts$`) },
+            plant,
+          ),
       },
     ],
   });
@@ -122,6 +157,14 @@ async function failureWith(
 
 test.each(Object.entries(SLIPS))('it is caught if %s', async (_, slip) => {
   expect(await failureWith(slip)).toMatch(DIFFERENCE);
+});
+
+test.each(Object.entries(SLIPS_IN_BROKERS))('it is caught if %s', async (_, slip) => {
+  expect(await failureWith(slip, onGenerated(false, 'brokers'))).toMatch(DIFFERENCE);
+});
+
+test.each(Object.entries(SLIPS_IN_DATABASES))('it is caught if %s', async (_, slip) => {
+  expect(await failureWith(slip, onGenerated(false, 'databases'))).toMatch(DIFFERENCE);
 });
 
 test.each(Object.entries(SLIPS_IN_SHORTCUTS))('it is caught if %s', async (_, slip) => {

@@ -594,8 +594,8 @@ const systems = some(
   2,
 );
 
-/** These decide whether a message is direct, and when it is promoted. */
-const BROKER = {
+/** The parameters of a broker on one node. Many of them decide whether a message is direct, and when it is promoted. */
+export const BROKER = {
   ...QUEUE,
   dispatch: ['rotation', 'random', 'single-active'],
   prefetch: [1, 3, 50],
@@ -615,6 +615,22 @@ const BROKER = {
   publishWindow: [1],
   deliverEarly: [true],
   measuredOperations: [['write']],
+  copyPer: ['node'],
+  pull: [false, false, true],
+  prefetchByGroup: [[2]],
+  unlimitedPrefetch: [3],
+  onDisconnect: ['wait'],
+  backoffFactor: [2],
+  backoffMax: ['15ms'],
+  retryFor: ['30ms'],
+  maxStalls: [0],
+  discipline: ['fair'],
+  keyWeights: [{ hot: 2 }],
+  delayEnds: ['on-fetch'],
+  retryDeadLetters: FLAG,
+  softLimit: [true],
+  deduplicateBy: ['key'],
+  snapshotEvery: [5],
 };
 
 const NETWORK = { network: some({ latency: ['0ms', '2ms', 'exponential(1ms)'] }) };
@@ -649,7 +665,7 @@ const brokers = some(
         params: some({
           threads: [2, 8],
           operations: fc
-            .tuple(oneOf(TIMES), oneOf([[], [], ['fail 5%']]))
+            .tuple(oneOf(TIMES), fc.constantFrom([], [], ['fail 5%']))
             .map(([time, end]) => [`wait ${time}`, ...end]),
         }),
       }),
@@ -659,7 +675,16 @@ const brokers = some(
         undefined,
         {
           model: 'autoscaler',
-          params: { group: 'inner', metric: 'backlog(jobs)', target: 1, max: 4, decisionInterval: '100ms' },
+          params: {
+            group: 'inner',
+            metric: 'backlog(jobs)',
+            target: 1,
+            max: 4,
+            decisionInterval: '100ms',
+            window: '100ms',
+            delay: '0ms',
+            scaleDownWindow: '0ms',
+          },
         },
       ],
     }),
