@@ -48,26 +48,30 @@ function withOpenRun<T>(
     histories,
     options.engine === 'general',
   ];
-  const alike = entries.filter((each) => isSameData(each.system, system));
-  const known = alike.findLast(
-    ({ options: own, run }) =>
-      own.seed === seed &&
-      options.mayGoOn?.(run.world.nodes) !== false &&
-      !options.unsupported &&
-      (!isShown || (own.isShown !== false && isSameData(own.trace, trace))) &&
-      run.canReach(scenario, options),
-  );
+  // No variable holds the other entries, because the runs that are closed below must be freed while this one goes on.
+  const isAlike = (each: Entry) => isSameData(each.system, system);
+  const count = entries.filter(isAlike).length;
+  const isFirst = entries.every((each) => !each.isFirst || each.options.seed === seed || !isAlike(each));
+  const known = entries
+    .filter(isAlike)
+    .findLast(
+      ({ options: own, run }) =>
+        own.seed === seed &&
+        options.mayGoOn?.(run.world.nodes) !== false &&
+        !options.unsupported &&
+        (!isShown || (own.isShown !== false && isSameData(own.trace, trace))) &&
+        run.canReach(scenario, options),
+    );
   // A run that throws is in an unknown state, so it is not open while it is in use.
   entries = heapBytes() > HEAP_BYTES_MAX ? [] : entries.filter((each) => each !== known);
-  const isFirst = alike.every((each) => !each.isFirst || each.options.seed === seed);
   const entry = known ?? { system, options, isFirst, run: new Run(scenario, models, options) };
   const result = use(entry.run);
   // The next run resets a real server.
   const canGoOn = scenario.timing && entry.run.canGoOn && !hasRealServer(scenario, models);
-  if (canGoOn && (known || isFirst || alike.length < OPEN_SEEDS_MAX)) entries.push(entry);
+  if (canGoOn && (known || isFirst || count < OPEN_SEEDS_MAX)) entries.push(entry);
   if (entries.length > RUNS_MAX) {
     // The first seed of a thread may be a later one of its experiment. The file's own seed is the most likely to go on.
-    const others = entries.filter((each) => each !== entry && !alike.includes(each));
+    const others = entries.filter((each) => each !== entry && !isAlike(each));
     const spare =
       others.find((each) => !each.isFirst) ?? others.find((each) => each.options.seed !== scenario.seed);
     entries.splice(spare ? entries.indexOf(spare) : 0, 1);
