@@ -295,6 +295,7 @@ function monitor(group: MonitoredGroup<Database>): Monitor<Database> {
   const protocol = withLag(protocolMonitor(protocolGroup), protocolGroup, lagView);
   const arbiter = arbiterOf(group.members, group.params());
   if (arbiter !== undefined) arbiter.reaches = group.reaches;
+  /** In the order of the members, whose ids are consecutive. */
   const seenSteps = group.members.map(() => -1);
   const first = group.members[0]!;
   let latest: State['contents'] | undefined;

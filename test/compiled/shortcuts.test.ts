@@ -105,3 +105,27 @@ clients:
     expect(compareEngines(scenario, '1', true)).toMatchObject(EQUAL);
   },
 );
+
+test('a sync that replaces a slow one does not cover the publish at which it begins', () => {
+  const scenario = scenarioOf(`
+duration: 10s
+warmUp: 0s
+nodes:
+  jobs: { model: queue, params: { consumers: worker }, disk: { sync: 1200ms } }
+  worker: { model: service, params: { operations: [ wait 1ms ] } }
+clients: { users: { target: jobs, arrivals: constant(7/s), timeout: 20s } }`);
+  expect(compareEngines(scenario, '1')).toMatchObject(EQUAL);
+});
+
+test('a command that a service sends to a queue takes the run to the general engine', () => {
+  const scenario = scenarioOf(`
+duration: 1s
+warmUp: 0s
+nodes:
+  api: { model: service, params: { operations: [ call jobs.close-channel ] } }
+  jobs: { model: queue, params: { consumers: worker } }
+  worker: { model: service, params: { operations: [ wait 1ms ] } }
+clients: { users: { target: api, arrivals: constant(10/s) } }`);
+  const { name, reason } = compareEngines(scenario, '1').engine;
+  expect([name, reason]).toEqual(['general', expect.stringContaining('close-channel')]);
+});

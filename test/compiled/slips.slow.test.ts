@@ -59,7 +59,7 @@ const SLIPS = {
 /** The generated brokers catch these. */
 const SLIPS_IN_BROKERS = {
   'a reading misses the direct messages': ['broker', 'server.tier.loop.onReturn.push(', 'void ('],
-  'an autoscaler misses them': ['queue', '(behaviour as Broker).promote()', 'behaviour'],
+  'an autoscaler misses them': ['queue', '(behaviour as Broker).promoteMessages()', 'behaviour'],
   'a direct message never times out': [
     'messaging/compiled/direct',
     ' || now + this.timeout < state.tickAt',

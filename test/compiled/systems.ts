@@ -657,7 +657,8 @@ const brokers = some(
       ),
       jobs: some(
         { model: ['queue'], params: some({ consumers: ['inner'], maxDeliveries: [3] }, BROKER, 8) },
-        { disk: some({ sync: TIMES }) },
+        // A sync is replaced after one second.
+        { disk: some({ sync: [...TIMES, '1100ms'] }) },
       ),
       inner: some({
         model: ['service'],

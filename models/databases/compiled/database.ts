@@ -22,7 +22,7 @@ import { startWith } from '../database/start.js';
 import { database } from '../database.js';
 import { Log } from './log.js';
 import { RecoverableStorage } from './recoverable.js';
-import type { Storage } from './storage.js';
+import { type Storage, storageOf } from './storage.js';
 import { succeed } from './writes.js';
 import { WrittenKeys } from './written-keys.js';
 
@@ -100,7 +100,6 @@ const recoverable = (written = new WrittenKeys()): LoweredGroup => ({
   on: { tick },
 });
 
-const storageOf = ({ behaviour }: Server): Storage => (behaviour as Database).storage;
 const tick = (server: Server) => storageOf(server).writes?.tick();
 
 const REFUSED = failure(TOO_MANY);

@@ -17,7 +17,7 @@ import type { Command } from '../database/contents.js';
 import type { Writer } from '../database/start.js';
 import { StreamingLog, type StreamingMessage } from '../database/streaming.js';
 import type { State } from '../database/types.js';
-import type { Storage } from './storage.js';
+import { type Storage, storageOf } from './storage.js';
 import { LogTransport } from './transport.js';
 import { responseTo, type Write, Writes } from './writes.js';
 import type { WrittenKeys } from './written-keys.js';
@@ -25,9 +25,8 @@ import type { WrittenKeys } from './written-keys.js';
 const NONE: readonly never[] = [];
 
 /**
- * A write as a command of the log, and as the version of its row at every node. A log cannot be freed while a node is down, so
- * the write has no further objects. Under read committed, nothing reads the number of its transaction, the timestamps or
- * the older versions.
+ * A write as a command of the log, and as the version of its row at every node. It is one object, because a log cannot be freed while
+ * a node is down. Read committed needs no timestamps and no older versions, and of the number of a transaction only its term.
  */
 class LoggedWrite implements Version {
   constructor(
@@ -69,7 +68,7 @@ class LoggedWrite implements Version {
 function receive(server: Server, message: Received<StreamingMessage>): void {
   const { log } = server.node.state as State;
   (log as StreamingLog).receive(message);
-  (server.behaviour as unknown as { storage: RecoverableStorage }).storage.flush();
+  storageOf(server).flush!();
 }
 
 export class RecoverableStorage implements Storage, Writer {

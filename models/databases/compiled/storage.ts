@@ -1,6 +1,7 @@
 /** What a node of a compiled database needs of its log. `log.ts` is for a group without faults, and `recoverable.ts` for any other. */
 
 import type { Json, NodeId } from '../../../src/model/index.js';
+import type { Behaviour, Server } from '../../../src/sim/compiled/index.js';
 import type { Writes } from './writes.js';
 
 export interface Storage {
@@ -16,3 +17,6 @@ export interface Storage {
   flush?(): void;
   crashed?(): void;
 }
+
+export const storageOf = ({ behaviour }: Server): Storage =>
+  (behaviour as Behaviour & { storage: Storage }).storage;

@@ -115,6 +115,7 @@ class LogDisk extends ContextDisk {
   override sync(done: Message, isGroupCommit = false): void {
     const { server } = this.transport;
     const { node } = server;
+    // The world meters a single sync, and applies faults.
     if (!isGroupCommit || node.slowness !== 1 || node.disk.faults.length > 0) {
       super.sync(done, isGroupCommit);
       return;

@@ -52,7 +52,6 @@ export function monitor(group: Group): Monitor<LeaderFollower> {
   };
 }
 
-/** It is a class, because V8 compiles the closures of a function again when those of an earlier run are collected. */
 class Checks {
   readonly failovers: ReturnType<typeof measureFailovers>;
   /** In the order of the members, whose ids are consecutive. */

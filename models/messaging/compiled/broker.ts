@@ -41,8 +41,6 @@ export class Broker implements Behaviour, Dispatcher {
   private direct: DirectMessages | undefined = undefined;
   /** By node id, whether the broker has a connection to it. */
   private readonly connected = byIndex<boolean>();
-  /** The last operation that was a publish. */
-  private publishOp: Op | undefined = undefined;
 
   constructor(private readonly server: Server) {
     this.ctx = new BrokerContext(server, this) as unknown as Ctx;
@@ -59,11 +57,13 @@ export class Broker implements Behaviour, Dispatcher {
     this.usual = new UsualEffects(server, state, ctx);
     if (!mayBeDirect(state.queue, ctx.params)) return state;
     this.direct = new DirectMessages(state);
-    server.tier.loop.onReturn.push(this.promote.bind(this));
+    server.tier.loop.onReturn.push(this.promoteMessages.bind(this));
     return state;
   }
 
-  needsIdentity(): boolean {
+  /** It is asked once for each operation, so it also refuses the broker's commands. All other requests are publishes. */
+  needsIdentity({ name }: Op): boolean {
+    if (COMMANDS.includes(name)) this.server.tier.giveUp(`the operation ${name}`);
     return true;
   }
 
@@ -72,7 +72,7 @@ export class Broker implements Behaviour, Dispatcher {
   /** A consumer that publishes does so over its connection. */
   departs(request: Request): boolean {
     if (itemAt(this.connected, request.from) === true) return false;
-    if (request.outcome === undefined) this.watchers.requestLeaves(request, this.isPublish(request));
+    if (request.outcome === undefined) this.watchers.publishLeaves(request);
     else this.watchers.replyLeaves(request);
     return true;
   }
@@ -85,11 +85,6 @@ export class Broker implements Behaviour, Dispatcher {
     this.watchers.replyLeaves(request);
   }
 
-  private isPublish({ op }: Request): boolean {
-    if (op !== this.publishOp && !COMMANDS.includes(op.name)) this.publishOp = op;
-    return op === this.publishOp;
-  }
-
   // ---- events
 
   receive(request: Request): void {
@@ -98,20 +93,23 @@ export class Broker implements Behaviour, Dispatcher {
     if (server.isWatched === false) server.tier.world.observers?.received(server.node, request.shared);
     const isAdmitted =
       state.waiting.length === 0 && state.storing.length < publishWindow && overflow !== 'block';
-    if (isAdmitted && this.isPublish(request)) this.publish(request);
+    if (isAdmitted) this.publish(request);
     else {
-      this.promote();
+      this.promoteMessages();
       onRequest(state, request.shared, ctx);
     }
     this.catchUp();
   }
 
+  /** Does what `proceed` does with a publish that it admits at once. */
   private publish(request: Request): void {
     const { ctx } = this;
+    // If a sync has timed out, the one that replaces it does not cover this publish.
+    syncJournal(this.state, ctx);
     const message = messageOf(request.shared, ctx);
     const direct = this.direct?.publish(message, request);
     if (direct === undefined) {
-      this.promote();
+      this.promoteMessages();
       propose(this.state, { kind: 'publish', message }, ctx, request.shared);
     } else if (ctx.params.deliverEarly === true) this.usual!.send(direct.consumer.node, message, direct.id);
   }
@@ -122,18 +120,19 @@ export class Broker implements Behaviour, Dispatcher {
     const now = ctx.wallClock();
     if (direct?.tryAcknowledge(tag, now) !== true) {
       // The acknowledgement of another message does not concern the direct ones, because nothing waits while they exist.
-      if (direct?.has(tag) || !direct?.isCalm(now)) this.promote();
+      if (direct?.has(tag) || !direct?.isCalm(now)) this.promoteMessages();
       onReply(state, request.reply() as MessageOfKind<'reply'>, ctx);
     }
     this.catchUp();
   }
 
   replied(reply: Reply): void {
-    this.promote();
+    this.promoteMessages();
     onReply(this.state, reply as MessageOfKind<'reply'>, this.ctx);
     this.catchUp();
   }
 
+  /** A sync changes no length and no timer of the queue, so `afterChanges` has nothing to do. */
   synced(writes: number): void {
     journalSynced(this.state, writes, this.ctx);
     if (!this.flush()) this.proceedInModel();
@@ -143,12 +142,12 @@ export class Broker implements Behaviour, Dispatcher {
   handle(message: QueueMessage): void {
     const { kind } = message;
     const handler = (queue.on as unknown as Record<string, Handler>)[kind]!;
-    if (!WITHOUT_ITEMS.includes(kind) || !this.direct?.isCalm(this.ctx.wallClock())) this.promote();
+    if (!WITHOUT_ITEMS.includes(kind) || !this.direct?.isCalm(this.ctx.wallClock())) this.promoteMessages();
     handler(this.state, message, kind === 'request' ? this.ctx : this.server.node.ctx);
   }
 
   /** Brings the model's state up to date. */
-  promote(): void {
+  promoteMessages(): void {
     this.direct?.promote();
   }
 
@@ -161,7 +160,7 @@ export class Broker implements Behaviour, Dispatcher {
   }
 
   private proceedInModel(): void {
-    this.promote();
+    this.promoteMessages();
     proceed(this.state, this.ctx);
   }
 
@@ -171,13 +170,14 @@ export class Broker implements Behaviour, Dispatcher {
     const { journal } = state;
     const { unsafe } = journal;
     if (usual === undefined) return false;
+    // A single node has no mirrors, and is never in a minority.
     const safe = ctx.params.confirm === 'memory' ? journal.index : journal.durable;
     for (let first = unsafe.first; first !== undefined && first.index <= safe; first = unsafe.first) {
       if (first instanceof DirectMessage && first.isPromoted === false) this.perform(first, usual);
       else if (!usual.tryPerform(first)) return false;
       unsafe.shift();
     }
-    if (journal.writes !== journal.durableWrites) syncJournal(state, ctx);
+    syncJournal(state, ctx);
     return state.changed.size === 0 && state.waiting.length === 0;
   }
 

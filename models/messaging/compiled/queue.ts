@@ -27,7 +27,7 @@ const undisturbed: LoweredGroup = {
   init: ({ behaviour }) => (behaviour as Broker).start(),
   monitor: (group) => monitor(group, false),
   after: ({ behaviour }) => (behaviour as Broker).catchUp(),
-  beforeGauge: ({ behaviour }) => (behaviour as Broker).promote(),
+  beforeGauge: ({ behaviour }) => (behaviour as Broker).promoteMessages(),
   on: Object.fromEntries(Object.keys(queue.on).map((kind) => [kind, handle])),
 };
 

@@ -15,11 +15,10 @@ export class Watchers {
     this.deliveries = this.world.observers?.alone(deliveries) as Deliveries | undefined;
   }
 
-  /** A request leaves for the broker. */
-  requestLeaves(request: Request, isPublish: boolean): void {
+  publishLeaves(request: Request): void {
     const { server, world } = this;
     const { from, extras } = request;
-    if (this.deliveries !== undefined && isPublish && extras === undefined)
+    if (this.deliveries !== undefined && extras === undefined)
       this.deliveries.sentPlain(world.nodes[from]!, server.node, request.shared, false);
     else {
       // An observer asks the call engine for the identity that such a request has lost.
