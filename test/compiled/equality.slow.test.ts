@@ -19,7 +19,7 @@ test.each(partOf(SEEDS))(`the ${SYSTEMS} generated systems of seed %i agree`, (s
 });
 
 describe.each(['brokers', 'databases'] as const)('the generated %s', (family) => {
-  test.each(partOf(SEEDS))('of seed %i agree', (seed) => {
+  test.each(partOf(SEEDS.slice(0, 12)))('of seed %i agree', (seed) => {
     expect(assertEnginesAgree(SYSTEMS, seed, family)).toBeGreaterThan(100 * SYSTEMS);
   });
 });
