@@ -124,7 +124,7 @@ export interface State {
   deadOverdue: number;
 
   // For the monitor.
-  /** The effects that the current event has applied, and the messages that it has confirmed. */
+  /** The effects that the current event has applied, and the messages that it has confirmed, if the journal `isKept`. */
   readonly applied: Effect[];
   readonly confirmed: StoredMessage[];
 

@@ -78,7 +78,7 @@ export interface Consumer extends Ranked {
   readonly channel: Channel;
   /** Maps the tag of each delivery that counts towards the prefetch limit to the position of its item. */
   readonly outstanding: Map<number, number>;
-  /** The number of such deliveries. */
+  /** The number of such deliveries. In a compiled run, it includes those of direct messages, which are not in the map. */
   taken: number;
   credit: number;
   inTurn: boolean;
