@@ -122,7 +122,7 @@ export class DirectMessages {
     direct.message = message;
     direct.consumer = consumer;
     direct.request = request;
-    // The first number is its position.
+    // The queue would take two numbers: the position of the item, and then the tag of the delivery.
     direct.id = queue.counter += 2;
     this.append(direct, now);
     this.add(direct);
