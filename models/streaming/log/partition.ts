@@ -30,6 +30,8 @@ export class Partition implements PartitionView {
   readonly onCommit: ((record: LogRecord, offset: number) => void)[] = [];
   /** The lowest offset that each reader may still fetch. */
   readonly readers = new Map<string, number>();
+  /** The offset up to which a backlog has been packed. */
+  packedTo = 0;
   /** The records that were freed in the current and in the previous period. */
   freed = [new PublishIndex(), new PublishIndex()] as const;
 

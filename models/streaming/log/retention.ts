@@ -4,11 +4,14 @@ import { dropped } from '../../messaging/api.js';
 import type { Partition } from './partition.js';
 import { isIdempotent, publishOf } from './produce.js';
 import { PublishIndex } from './publish-index.js';
-import { endOf } from './stored-log.js';
+import { endOf, StoredLog } from './stored-log.js';
 import type { Ctx, Replica, State } from './types.js';
 
 /** A leader recognises the retry of a publish for at least this long after it has freed the record. */
 export const RETRY_WINDOW = 15 * SECOND;
+
+/** A partition with fewer records is not worth packing. */
+const BACKLOG_MIN = 2000;
 
 export function trim({ partition, log, leading, epoch }: Replica, ctx: Ctx): void {
   const isLeader = leading !== undefined && epoch === partition.epoch;
@@ -22,6 +25,8 @@ export function trim({ partition, log, leading, epoch }: Replica, ctx: Ctx): voi
   }
   const freed = log.discard(Math.min(partition.start, log.highWatermark));
   log.flushed = Math.max(log.flushed, log.start);
+  if (isLeader && log.end - log.start > BACKLOG_MIN)
+    partition.packedTo = StoredLog.pack([...partition.logs.values()], partition.packedTo);
   if (!isIdempotent(ctx) || leading === undefined) return;
   leading.appended.forgetBelow(log.start);
   for (const { offset, records } of freed)
@@ -37,9 +42,11 @@ export function forgetPublishes({ replicas }: State): void {
 function retainedFrom({ log }: Partition, ctx: Ctx): number {
   const { retention, retentionSize, recordSize } = ctx.params;
   let start = log.end - Math.floor(retentionSize / recordSize);
-  for (const batch of log.batches) {
+  for (let offset = log.start; offset < log.end; ) {
+    const batch = log.read(offset, log.end, 1)[0]!;
     if (ctx.wallClock() - batch.records.at(-1)!.timestamp <= retention) break;
-    start = Math.max(start, endOf(batch));
+    offset = endOf(batch);
+    start = Math.max(start, offset);
   }
   return Math.min(start, log.highWatermark);
 }

@@ -170,7 +170,7 @@ function lead({ partition, log }: Replica, ctx: Ctx): Leadership {
       followers.set(node, { end: 0, caughtUpAt: at, offered: { end: log.end, at }, waiting: undefined });
   const appended = new PublishIndex();
   if (isIdempotent(ctx))
-    for (const { offset, records } of log.batches)
+    for (const { offset, records } of log.read(log.start, log.end, Infinity))
       for (const [i, record] of records.entries()) appended.add(publishOf(record), offset + i);
   return {
     epochStart: log.end,

@@ -1,10 +1,14 @@
 /** One broker's copy of a partition. It stands for the files and the page cache, so it outlives a crash. */
 import type { Batch, LogRecord } from '../protocol.js';
+import { canPack, SEGMENT_BATCHES, Segment } from './segment.js';
 
 export const endOf = ({ offset, records }: Batch): number => offset + records.length;
 
+const endOfPart = (part: Batch | Segment): number => (part instanceof Segment ? part.end : endOf(part));
+
 export class StoredLog {
-  batches: Batch[] = [];
+  /** A segment stands for its batches until one of them is needed. */
+  private batches: (Batch | Segment)[] = [];
   /** The offset of the first batch. */
   start = 0;
   /** The offset of the next record. */
@@ -27,7 +31,7 @@ export class StoredLog {
   }
 
   recordAt(offset: number): LogRecord | undefined {
-    const batch = this.batches[this.indexOf(offset)];
+    const batch = this.batchAt(this.indexOf(offset));
     return batch?.records[offset - batch.offset];
   }
 
@@ -35,7 +39,7 @@ export class StoredLog {
   read(offset: number, end: number, recordsMax: number): Batch[] {
     const found: Batch[] = [];
     for (let i = this.indexOf(offset); i < this.batches.length; i++) {
-      const batch = this.batches[i]!;
+      const batch = this.batchAt(i)!;
       if (endOf(batch) > end || batch.offset - offset >= recordsMax) break;
       found.push(batch);
     }
@@ -44,10 +48,8 @@ export class StoredLog {
 
   /** Returns the latest epoch in this log that is at most `epoch`, and the offset at which that epoch ends. */
   endOfEpoch(epoch: number): { readonly epoch: number; readonly end: number } {
-    let i = this.batches.length - 1;
-    while (i >= 0 && this.batches[i]!.epoch > epoch) i--;
-    const last = this.batches[i];
-    return last === undefined ? { epoch: -1, end: this.start } : { epoch: last.epoch, end: endOf(last) };
+    const last = this.batches.findLast((each) => each.epoch <= epoch);
+    return last === undefined ? { epoch: -1, end: this.start } : { epoch: last.epoch, end: endOfPart(last) };
   }
 
   /** Removes the batch that contains `offset`, and all later ones. */
@@ -65,9 +67,10 @@ export class StoredLog {
    * epoch.
    */
   discard(offset: number): Batch[] {
-    const removed = this.batches.splice(0, this.indexOf(offset) - 1);
+    const kept = this.indexOf((this.batches[this.indexOf(offset)]?.offset ?? this.end) - 1);
+    const removed = this.batches.splice(0, kept);
     this.start = this.batches[0]?.offset ?? this.start;
-    return removed;
+    return removed.flatMap((each) => (each instanceof Segment ? each.unpack() : each));
   }
 
   /** Empties the log, which then continues at `offset`. */
@@ -77,16 +80,46 @@ export class StoredLog {
     this.truncations++;
   }
 
-  /** The index of the first batch that ends after `offset`. */
+  /**
+   * Packs the batches that all these logs share from `offset` on, a whole segment at a time.
+   *
+   * @returns the offset at which to go on later
+   */
+  static pack(logs: readonly StoredLog[], offset: number): number {
+    const end = Math.min(...logs.map(({ highWatermark }) => highWatermark));
+    for (let from = Math.max(offset, ...logs.map(({ start }) => start)); ; ) {
+      const starts = logs.map((log) => log.indexOf(from));
+      const [own, ...others] = logs.map((log, i) =>
+        log.batches.slice(starts[i], starts[i]! + SEGMENT_BATCHES),
+      );
+      const batches = own as Batch[];
+      if (batches.length < SEGMENT_BATCHES || endOf(batches.at(-1)!) > end) return from;
+      from = endOf(batches.at(-1)!);
+      const isAlike = (batch: Batch, i: number) =>
+        canPack(batch) && batch.epoch === batches[0]!.epoch && others.every((each) => each[i] === batch);
+      if (!batches.every(isAlike)) continue;
+      const segment = new Segment(batches);
+      for (const [i, log] of logs.entries()) log.batches.splice(starts[i]!, SEGMENT_BATCHES, segment);
+    }
+  }
+
+  private batchAt(index: number): Batch | undefined {
+    const part = this.batches[index];
+    if (part instanceof Segment) this.batches.splice(index, 1, ...part.unpack());
+    return this.batches[index] as Batch | undefined;
+  }
+
+  /** The index of the first batch that ends after `offset`. Its segment is unpacked. */
   private indexOf(offset: number): number {
     let high = this.batches.length;
     // Each batch has a record, and most readers are close to the end.
     let low = Math.max(0, high - Math.max(0, this.end - offset));
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if (endOf(this.batches[middle]!) > offset) high = middle;
+      if (endOfPart(this.batches[middle]!) > offset) high = middle;
       else low = middle + 1;
     }
-    return low;
+    const part = this.batches[low];
+    return part === this.batchAt(low) ? low : this.indexOf(offset);
   }
 }

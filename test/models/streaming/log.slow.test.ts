@@ -1,6 +1,7 @@
 /** The brokers of a log: durability, duplicates, batching, retention and memory. */
 import { expect, test } from 'vitest';
 import type { Cluster } from '../../../models/streaming/log/cluster.js';
+import type { Partition } from '../../../models/streaming/log/partition.js';
 import { log } from '../../../models/streaming/log.js';
 import { linearizableObject } from '../../../src/analysis/check/linearizable-object.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
@@ -17,6 +18,8 @@ clients:
   app: { target: kafka, arrivals: constant(250/s), operations: { publish: 100% }, ${client} }
 ${more}`;
 
+const batchesOf = ({ log }: Partition) => log.read(log.start, log.end, Infinity);
+
 /** Runs a scenario, and returns its verdicts and the first partition. `started` runs when a broker starts. */
 function run(scenario: string, started?: (cluster: Cluster) => void) {
   let cluster!: Cluster;
@@ -28,7 +31,7 @@ function run(scenario: string, started?: (cluster: Cluster) => void) {
   };
   const { verdicts } = evaluated(scenario, {}, new Map([...models, [log.name, { ...log, init }]]));
   const partition = cluster.firstTopic[0]!;
-  return { verdicts, cluster, partition, records: partition.log.batches.flatMap(({ records }) => records) };
+  return { verdicts, cluster, partition, records: batchesOf(partition).flatMap(({ records }) => records) };
 }
 
 const NO_LOSS = 'expect: [max(kafka.lost-writes) <= 0]';
@@ -60,7 +63,7 @@ test('a retried publish is appended once only with idempotence', () => {
 });
 
 test('a batch closes when it is full, or after linger', () => {
-  const size = (params: string) => run(text(params)).partition.log.batches[5]!.records.length;
+  const size = (params: string) => batchesOf(run(text(params)).partition)[5]!.records.length;
   expect([size('linger: 1s, batchSize: 10KB'), size('linger: 18ms')]).toEqual([10, 5]);
 });
 
