@@ -68,7 +68,6 @@ export function notReachedText({ notReached: [first, ...others] = [] }: FollowUp
     timer: `${name} (${roughly(at_s)})`,
     plan: `the end of the ${name}`,
     limit: `the limit of the ${name} (after about ${roughly(at_s)})`,
-    overload: `the overload of the ${name} that foretell estimate predicts`,
   };
   return `no run reached ${texts[kind]}${others.length > 0 ? `, or ${others.length} more` : ''}`;
 }

@@ -392,7 +392,7 @@ function experimentOf(
 
 /** Runs at other times may check fewer expectations than the file has. */
 const withAllExpectations = (result: Result, decision: Decision | undefined): Result =>
-  decision && (isElsewhere(decision) || decision.awaitsJobs)
+  decision && (isElsewhere(decision) || decision.hasOtherResults)
     ? { ...result, expectations: decision.expectations }
     : result;
 

@@ -1,8 +1,8 @@
 /** A pass must not hide that a job was too short, started at a lucky time, or never began. */
 import { describe, expect, test } from 'vitest';
 import { warningText } from '../../src/analysis/warnings.js';
-import { boundSeriesOf } from '../../src/experiment/evaluate/group-sizes/bound-series.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
+import { boundSeriesOf } from '../../src/experiment/explain/group-sizes/bound-series.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { decided } from '../support/advice.js';
 import { evaluated, parsed } from '../support/evaluated.js';

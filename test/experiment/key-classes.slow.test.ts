@@ -1,7 +1,7 @@
 /** Runs with classes of keys: steps, metrics by class, the worst key, and backlogs of other classes. */
 import { describe, expect, test } from 'vitest';
 import { linearizableObject } from '../../src/analysis/check/linearizable-object.js';
-import { boundSeriesOf } from '../../src/experiment/evaluate/group-sizes/bound-series.js';
+import { boundSeriesOf } from '../../src/experiment/explain/group-sizes/bound-series.js';
 import { simulate } from '../../src/experiment/run/simulate.js';
 import { summarise } from '../../src/experiment/run/summary.js';
 import { decided } from '../support/decided.js';

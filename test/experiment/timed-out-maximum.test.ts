@@ -1,7 +1,7 @@
 /** The latency of an operation that timed out is unknown, so a bound on the maximum does not pass beside one. */
 import { expect, test } from 'vitest';
 import { answerOf } from '../../reports/pages/run-answer.js';
-import { boundSeriesOf } from '../../src/experiment/evaluate/group-sizes/bound-series.js';
+import { boundSeriesOf } from '../../src/experiment/explain/group-sizes/bound-series.js';
 import { evaluated } from '../support/evaluated.js';
 import { resultOf } from './result-of.js';
 

@@ -4,6 +4,7 @@ import * as z from 'zod';
 import {
   count,
   flag,
+  mark,
   number,
   numberOrNull,
   oneOf,
@@ -38,6 +39,7 @@ export const expectationReason = z
       explanation,
       runs: count('The number of runs. Present with `runsNeeded`.').exactOptional(),
       runsNeeded: effort.runsNeeded,
+      isAwaited: mark('Present if there was nothing to check, but scheduled work was still to come.'),
       maximum: text(
         'For a percentile with too few values, the same bound on the maximum. It implies the bound on the percentile.',
       ).exactOptional(),

@@ -28,14 +28,11 @@ export const followUp = record('What was tried beyond the measured period of the
   }).exactOptional(),
   notReached: list(
     'What lies beyond the continuation.',
-    record(
-      'A timer of the file, the end of a release or migration, the limit of a drifting stock, or an overload that the estimate predicts.',
-      {
-        kind: oneOf('Which of these it is.', ['timer', 'plan', 'limit', 'overload']),
-        name: text('The path of the timer, the plan, or the resource.'),
-        at_s: number('When it would be reached, if that is known.').exactOptional(),
-      },
-    ),
+    record('A timer of the file, the end of a release or migration, or the limit of a drifting stock.', {
+      kind: oneOf('Which of these it is.', ['timer', 'plan', 'limit']),
+      name: text('The path of the timer, the plan, or the resource.'),
+      at_s: number('When it would be reached, if that is known.').exactOptional(),
+    }),
   ).exactOptional(),
   faultTimes: count('The number of other times at which the faults were tried.').exactOptional(),
   moved: record('Present if an expectation is missed at another time of the faults.', {

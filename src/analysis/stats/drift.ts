@@ -1,5 +1,5 @@
 /**
- * Tests on the levels of a stock in consecutive periods: does it drift, has it shifted, and when did it settle?
+ * Tests on the levels of a stock in consecutive periods: does it drift, and when did it settle?
  *
  * The test for drift compares the rise of the troughs with the spread of their changes. In a steady state, these changes
  * nearly cancel out. Troughs ignore bursts and cycles that are shorter than a batch.

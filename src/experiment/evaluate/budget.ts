@@ -1,10 +1,11 @@
 /**
- * The least and the most work that a verdict gets. `docs/explanation/verdicts.md` has these numbers in one table.
+ * The constants of a verdict: its least and its most work, and the lengths of its runs. `docs/explanation/verdicts.md` has them in one table.
  *
  * Work is counted in simulated events, which are the same on every machine and in both engines.
  */
 
 import { cached } from '../../kernel/cached.js';
+import { SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { engineOf } from '../run/simulate/engine.js';
 
@@ -34,6 +35,23 @@ export const PROGRAM_WEIGHT = 100;
 
 /** Setting up and summarising a run costs about this many events, however short it is. */
 export const RUN_OVERHEAD = 20_000;
+
+/** The shortest measured time, and that of closed-loop clients, which state no rate. */
+export const LENGTH = { min: 3 * SECOND, withoutRate: 10 * SECOND } as const;
+
+/** The share of a period that comes before its subject: the first guess of a warm-up, and the time before a timer. */
+export const LEAD = 0.1;
+
+/** A run grows by this factor if nothing says how long it must be. It is long against a time that fits into it this often. */
+export const GROWTH = 4;
+
+/** A suspicion that neither ends nor comes true is followed for this many times the measured duration. */
+export const PERSISTENCE = GROWTH * GROWTH;
+
+export const LENGTHENINGS_MAX = 4;
+
+/** If one time in seven is unlucky, `max` moves of the faults find one with 95 % probability. The worst get fresh seeds. */
+export const MOVES = { max: 20, confirmed: 2 } as const;
 
 export const effortOf = ({ timing }: Scenario): number => timing?.effort ?? 1;
 

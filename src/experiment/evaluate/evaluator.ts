@@ -23,9 +23,9 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { isPermanent } from '../../sim/faults/index.js';
 import { BACKLOG } from '../../sim/world/part-measures.js';
 import { disturbedBounds } from '../run/disturbed-bounds.js';
-import { choicesIn } from '../run/hazards/choices.js';
-import { rareEventFor } from '../run/hazards/rare-events.js';
+import { choicesIn, doubtAbout } from '../run/hazards/index.js';
 import type { Collector, FinishedRun, LostRun } from '../run/job.js';
+import { schedulesAfter } from '../run/milestones.js';
 import { outageOf } from '../run/outage.js';
 import type { RunSummary } from '../run/summary.js';
 import { findWorstRun } from './bounds/checks.js';
@@ -35,7 +35,6 @@ import { withOutageTime } from './bounds/outage-time.js';
 import { findPerRun, typicalRun, valueOverRuns } from './bounds/per-run.js';
 import { type Exceedance, exceedanceOf, findMaximum, findMeasured, findPooled } from './bounds/pooled.js';
 import { expectationResultOf } from './bounds/result.js';
-import { withUnpushed } from './bounds/unpushed.js';
 import { ceilingOf, FLOOR, RUN_OVERHEAD, SEEDS, seedsWithin, shareOfFloor, workOf } from './budget.js';
 import { findOverPeriod } from './error-budget.js';
 import { goodputOf, totalOf } from './goodput.js';
@@ -223,6 +222,19 @@ function behindBacklog(
   return { ...found, test: undefined, verdict: 'fail', observed: `${observed}, and growing`, reason };
 }
 
+/** Whether scheduled work begins only after the runs, and may then give an expectation something to check. */
+const awaitsSchedule = (scenario: Scenario): boolean =>
+  scenario.timing?.isContinued === true && schedulesAfter(scenario.duration, scenario).length > 0;
+
+const NOT_YET = 'nothing was checked before its scheduled work';
+const AWAITED: Finding = {
+  verdict: 'inconclusive',
+  observed: NOT_YET,
+  checked: 0,
+  value: undefined,
+  reason: { kind: 'check', explanation: NOT_YET, isAwaited: true },
+};
+
 /** Accumulates runs, and finds what they show about an expectation. */
 function createEvidence(scenario: Scenario, steadiness: SteadinessTracker): Evidence {
   const bounds = [...scenario.expect, ...scenario.observe].filter((each) => each.kind === 'bound');
@@ -289,31 +301,24 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker): Evid
         };
       if (runs.some(({ isAtGuard }) => isAtGuard))
         return findingAtGuard(expectation, found, { scenario, runs, merged, bySeed });
+      if (found.verdict === 'fail' && found.checked === 0 && awaitsSchedule(scenario)) return AWAITED;
       const whole = overWholePeriods(expectation, found, scenario, runs);
-      const complete = withUnpushed(
-        expectation,
-        behindBacklog(expectation, whole, bySeed, steadiness, scenario),
-        runs,
-      );
-      return withRareEvents(expectation, complete, runs, scenario);
+      const complete = behindBacklog(expectation, whole, bySeed, steadiness, scenario);
+      return withDoubts(expectation, complete, runs, scenario);
     },
   };
 }
 
-/** Withholds a pass while the runs may have missed a rare event. One that needs longer runs asks for no more seeds. */
-function withRareEvents(
+/** Withholds a pass while the runs may have missed what breaks the bound. */
+function withDoubts(
   bound: Expectation,
   found: Finding,
   runs: readonly KeptRun[],
   scenario: Scenario,
 ): Finding {
-  const reason =
-    found.verdict === 'pass' &&
-    found.value !== undefined &&
-    !found.metric &&
-    rareEventFor(bound, found.value, runs, scenario);
+  const reason = found.verdict === 'pass' && !found.metric && doubtAbout(bound, found, runs, scenario);
   if (!reason) return found;
-  if ('durationNeeded_s' in reason) return { ...found, verdict: 'inconclusive', reason, test: undefined };
+  if (!('runsNeeded' in reason)) return { ...found, verdict: 'inconclusive', reason, test: undefined };
   return runs.length === 1
     ? { ...found, test: () => undefined }
     : { ...found, test: () => 'inconclusive', doubt: reason };
@@ -327,10 +332,11 @@ export const isNamedBy = (expectations: readonly Expectation[], { group, rule }:
 
 /** Whether one run alone prevents a pass, because it violates a safety property or was not completed. */
 function isConclusive(
-  { expect, observe }: Scenario,
+  scenario: Scenario,
   { stopped, violations, evaluations }: KeptRun,
-  { deciding = expect }: EvaluatorOptions,
+  { deciding = scenario.expect }: EvaluatorOptions,
 ): boolean {
+  const { expect, observe } = scenario;
   const isTolerated = (violation: ViolationRecord) => isNamedBy(observe, violation);
   return (
     stopped !== undefined ||
@@ -339,7 +345,7 @@ function isConclusive(
       (each, i) =>
         !isStatistical(each) &&
         evaluations[i]!.verdict === 'fail' &&
-        (evaluations[i]!.checked > 0 || deciding.includes(each)),
+        (evaluations[i]!.checked > 0 || (deciding.includes(each) && !awaitsSchedule(scenario))),
     )
   );
 }
@@ -369,7 +375,11 @@ function runsWanted(
   // A growing backlog fails the scenario whatever the bounds say. One run of a stable queue can look like that.
   if (steadiness.kind === 'growing') return steadiness.certain ? done : Math.max(2, done);
   const findings = new Map(
-    bounds.map((each) => [each, find(each, bySeedOf(runs, 'evaluations', scenario.expect.indexOf(each)))]),
+    bounds
+      .map(
+        (each) => [each, find(each, bySeedOf(runs, 'evaluations', scenario.expect.indexOf(each)))] as const,
+      )
+      .filter(([, found]) => found !== AWAITED),
   );
   const counts = { done, floor: isScreening ? SEEDS.min : Math.min(floor, affordable), most };
   // A single run has only one pilot run, so `--runs 1` would not reproduce it.

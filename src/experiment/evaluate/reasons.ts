@@ -15,21 +15,19 @@ import { groupedBy } from '../../kernel/collect.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario, WarmUpBy } from '../../scenario/scenario.js';
-import { leakReasons } from '../run/hazards/memory.js';
-import { misfitsIn, unaddressedIn, unsettledReasons } from '../run/hazards/unfinished.js';
+import { type ModelFacts, misfitsIn, untestedIn } from '../run/hazards/index.js';
 import type { LostRun } from '../run/job.js';
+import { dueAt } from '../run/milestones.js';
 import { type Evaluator, isNamedBy } from './evaluator.js';
 import { neverSucceeded } from './never-succeeded.js';
 import { backlogReasons } from './steadiness/result.js';
 
 /** The facts about one run from which the reasons for the verdict are derived. */
-export interface RunFacts {
+export interface RunFacts extends ModelFacts {
   readonly seed: string;
   readonly stopped: string | undefined;
   readonly isAtGuard?: true;
   readonly aborted?: RunRecord['aborted'];
-  readonly pods?: RunRecord['pods'];
-  readonly misfits?: RunRecord['misfits'];
   readonly faults: readonly FaultRecord[];
   readonly violations: readonly ViolationRecord[];
 }
@@ -73,9 +71,7 @@ export function outcomeOf(
   const unknown = reasons.filter((reason) => verdictOfReason(reason) === 'inconclusive');
   // A failure stands whatever comes after the run, and only bounds on metrics claim a steady state.
   const mayPass = failing.length === 0 && expectations.some(({ metric }) => metric !== undefined);
-  const unsettled = mayPass
-    ? [...unsettledReasons(scenario, unguarded), ...unaddressedIn(unguarded)]
-    : leakReasons(unguarded);
+  const unsettled = untestedIn(scenario, unguarded, mayPass);
   const all = [...failing, ...(failing.length === 0 ? blockedJobs(ended) : []), ...unknown, ...unsettled];
   return { verdict: worst(all.map(verdictOfReason)), reasons: all };
 }
@@ -122,6 +118,22 @@ export function verdictOfReason(reason: Reason): Verdict {
   if (reason.kind === 'expectation') return reason.expectation.verdict;
   return FAILING.includes(reason.kind) ? 'fail' : 'inconclusive';
 }
+
+export const isFailure = (reason: Reason): boolean => verdictOfReason(reason) === 'fail';
+
+/** Whether a reason only predicts what will happen after the measured period. A continued run tests that. */
+export function isForecast(reason: Reason): boolean {
+  const cause = reason.kind === 'expectation' ? reason.expectation.reason : reason;
+  return cause !== undefined && 'backlog' in cause ? !cause.backlog.isCertain : dueAt(reason) !== undefined;
+}
+
+/** Whether only the time after the measured period can decide a reason. */
+export const isAboutLater = (reason: Reason): boolean =>
+  isForecast(reason) || (reason.kind === 'expectation' && isAwaited(reason.expectation));
+
+/** Whether an expectation has nothing to check before its scheduled work. */
+export const isAwaited = ({ reason }: ExpectationResult): boolean =>
+  reason?.kind === 'check' && reason.isAwaited === true;
 
 const ofExpectation = (expectation: ExpectationResult): Reason[] =>
   expectation.verdict === 'pass' ? [] : [{ kind: 'expectation', expectation }];

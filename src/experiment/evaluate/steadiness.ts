@@ -10,8 +10,8 @@ import { roundUp } from '../../analysis/stats/round-up.js';
 import { greatest } from '../../kernel/collect.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { CPU_LIMIT } from '../../sim/pods/resources.js';
 import { roomOf } from '../run/batch-fed.js';
+import { quotaOf } from '../run/hazards/index.js';
 import { isExempt, selectedClasses } from './steadiness/classes.js';
 import { findGrowth } from './steadiness/growing.js';
 import { type Memory, missingShare, startSpan, steadySpan } from './steadiness/length.js';
@@ -114,7 +114,8 @@ export const ANY_LENGTH: SteadinessTracker = {
     examined: () => [],
     drifts: () => [],
     transient: () => 0,
-    endsWorse: () => false,
+    endsSoon: () => false,
+    isSaturated: () => false,
   },
   spans: () => ANY_SPAN,
   reliability: () => RELIABLE,
@@ -149,7 +150,7 @@ function neededSpans(
   const needs = [...ofRequests, ...ofMessages].map(({ group, resource, servers, correlation, queues }) => {
     const of = { correlation, queues, runs, warmUp };
     const { isThrottled } = observed.stations.get(stationKey(group, resource)) ?? {};
-    const slowest = { group, resource: isThrottled ? CPU_LIMIT : resource, servers };
+    const slowest = { group, resource: isThrottled ? quotaOf(resource)! : resource, servers };
     return { start: startSpan(of), steady: steadySpan(of), slowest };
   });
   const longest = greatest(needs, ({ steady }) => steady);

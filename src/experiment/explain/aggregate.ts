@@ -31,8 +31,6 @@ import { isSampled } from '../../sim/world/part-measures.js';
 import { assumedIn } from '../evaluate/assumed.js';
 import { errorBudgetsOf } from '../evaluate/error-budget.js';
 import { createEvaluator, type EvaluatorOptions, type KeptRun } from '../evaluate/evaluator.js';
-import { trackSizes } from '../evaluate/group-sizes.js';
-import { meterRows } from '../evaluate/meter-rows.js';
 import { outcomeOfPeriod, type RunFacts } from '../evaluate/reasons.js';
 import { costRows } from '../evaluate/statistics/costs.js';
 import { extensionOf } from '../evaluate/statistics/extension.js';
@@ -51,18 +49,20 @@ import { createShares, isSteady } from '../evaluate/statistics/shares.js';
 import { estimate, type Metric, metricsOf, readMetrics } from '../evaluate/statistics/statistics.js';
 import { createTails } from '../evaluate/statistics/tails.js';
 import { steadinessResultOf } from '../evaluate/steadiness/result.js';
-import { describeTraffic } from '../evaluate/traffic.js';
-import { warningsOf } from '../evaluate/warnings.js';
 import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
 import { podFieldsOf, podRows } from '../run/hazards/memory.js';
 import type { LostRun } from '../run/job.js';
 import { evaluationsOf } from '../run/outage.js';
 import type { RunSummary } from '../run/summary.js';
 import { chartsOf, throughputOverTime } from './charts.js';
+import { trackSizes } from './group-sizes.js';
+import { meterRows } from './meter-rows.js';
+import { describeTraffic } from './traffic.js';
 import type { InputEffects } from './uncertainty/effects.js';
 import { inputWarnings, unknownWarnings } from './uncertainty/notes.js';
 import { widen } from './uncertainty/widen.js';
 import { busiestOf } from './utilisation.js';
+import { warningsOf } from './warnings.js';
 
 /** The run that a report shows in detail. */
 export interface Shown {

@@ -7,78 +7,56 @@
 
 import type { Stock } from '../../analysis/record/stocks.js';
 import type { FollowUp } from '../../analysis/results/follow-up.js';
-import type { Reason } from '../../analysis/results/reason.js';
-import type { ExpectationResult } from '../../analysis/results/result.js';
 import { roundUp } from '../../analysis/stats/round-up.js';
-import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
+import { type Duration, SECOND } from '../../kernel/time.js';
 import { isStatistical } from '../../scenario/expectations/bounded.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { withShortened, withTimes } from '../../scenario/timing.js';
-import { SEEDS } from '../evaluate/budget.js';
-import { outcomeOfPeriod } from '../evaluate/reasons.js';
+import { GROWTH, LEAD, SEEDS } from '../evaluate/budget.js';
+import { isAwaited, outcomeOfPeriod } from '../evaluate/reasons.js';
 import { continuing } from '../run/earlier.js';
-import { pathOf, schedulesOf } from '../run/schedules.js';
+import { schedulesAfter, slowestWorkOf } from '../run/milestones.js';
+import { pathOf } from '../run/schedules.js';
 import { seedsOf } from '../run/simulate.js';
-import { confirmedMiss, laterPeriod, precautionReach } from './continuation.js';
-import { durationWanted, GROWTH, isOfWholeRun, LEAD, workTimesOf } from './needs.js';
+import { laterPeriod } from './continuation.js';
+import { type Findings, missedIn, type Probe } from './findings.js';
+import { durationWanted } from './sample.js';
 import {
   checking,
+  confirmedMiss,
   durationFor,
   type Inquiry,
   isComplete,
+  isOfWholeRun,
   isSuspected,
   type Procedure,
+  precautionReach,
   type Trial,
   trialOf,
 } from './trials.js';
 
-export interface JobTest extends Required<Pick<FollowUp, 'shortened'>> {
-  /** The paths of the periods. */
-  readonly paths: readonly string[];
-  /** The fresh runs that miss an expectation. */
-  readonly missed?: Trial;
-  /** The results of the expectations that had nothing to check without this work. */
-  readonly results: readonly ExpectationResult[];
+/** The scheduled work that the continued run has not reached, or that an expectation waits for. */
+function jobsOf({ scenario, evaluator }: Trial, continuedTo_s = 0) {
+  const reached = evaluator.expectations().some(isAwaited) ? 0 : continuedTo_s * SECOND;
+  return schedulesAfter(Math.max(scenario.duration, reached), scenario);
 }
 
-const jobsAfter = (end: Instant, scenario: Scenario) =>
-  scenario.expect.length === 0 ? [] : schedulesOf(scenario).filter(({ period }) => period > end);
-
-/** Whether a reason is an expectation with nothing to check, for which scheduled work is still to come. */
-const awaitsJob = (reason: Reason, scenario: Scenario): boolean =>
-  reason.kind === 'expectation' &&
-  reason.expectation.checked === 0 &&
-  jobsAfter(scenario.duration, scenario).length > 0;
-
-/** The results of such expectations until a test has decided them. */
-export const awaitedIn = (reasons: readonly Reason[], scenario: Scenario): ExpectationResult[] =>
-  reasons.flatMap((each) =>
-    each.kind === 'expectation' && awaitsJob(each, scenario) ? { ...each.expectation, ...AWAITED } : [],
-  );
-
-const NOT_YET = 'nothing was checked before its scheduled work';
-const AWAITED: Partial<ExpectationResult> = {
-  verdict: 'inconclusive',
-  observed: NOT_YET,
-  seeds: [],
-  reason: { kind: 'check', explanation: NOT_YET },
+export const distantJobs: Probe = {
+  applies: (measured) =>
+    measured.scenario.timing!.isContinued &&
+    measured.scenario.expect.length > 0 &&
+    jobsOf(measured).length > 0,
+  run: testDistantJobs,
 };
 
-/**
- * Returns `undefined` if there is no such work, or if the budget ends before a test has decided.
- *
- * @param reached the end of the continued run
- */
-export function* testDistantJobs(
-  measured: Trial,
-  reached: Instant,
-  inquiry: Inquiry,
-): Procedure<JobTest | undefined> {
+/** Finds nothing if the budget ends before a test has decided. */
+function* testDistantJobs(found: Findings, inquiry: Inquiry): Procedure<Findings> {
+  const { measured, followUp } = found;
   const { scenario, evaluator } = measured;
   const { models } = inquiry;
-  const unchecked = evaluator.expectations().flatMap(({ checked, text }) => (checked === 0 ? text : []));
-  const jobs = jobsAfter(unchecked.length > 0 ? scenario.duration : reached, scenario);
-  if (jobs.length === 0) return undefined;
+  const unchecked = evaluator.expectations().flatMap((each) => (isAwaited(each) ? each.text : []));
+  const jobs = jobsOf(measured, followUp.continuedTo_s);
+  if (jobs.length === 0) return found;
   const paths = jobs.map((job) => pathOf(job, scenario));
   const names = jobs.map(({ group, operation }) => `${operation} of ${group}`);
   const { seed } = evaluator.runs[0]!;
@@ -92,7 +70,7 @@ export function* testDistantJobs(
     const variant = laterPeriod(withShortened(scenario, { paths, period }), 2 * period - lead);
     const trial = yield* trialOf(variant, models, [seed]);
     if (!isComplete(trial)) break;
-    const test = { paths, shortened: { names, period_s: period / SECOND }, results: [] };
+    const test = tested(found, paths, { names, period_s: period / SECOND });
     const hasEnded = (trial.evaluator.runs[0]!.schedules ?? []).every(
       (each) => each.period !== period || (each.ended > 0 && each.longest < period - lead),
     );
@@ -103,7 +81,8 @@ export function* testDistantJobs(
       );
       const firm = yield* trialOf(continuing(trial, checking(variant, expect)), models, [seed]);
       const missed = yield* confirmedMiss(firm, inquiry);
-      if (missed) return { ...test, missed };
+      const heldUntil_s = followUp.continuedTo_s ?? scenario.duration / SECOND;
+      if (missed) return missedIn(missed, test, { heldUntil_s });
     } else if (hasEnded && isOver(trial, period)) {
       const expect = variant.expect.filter(({ text }) => unchecked.includes(text));
       if (expect.length === 0) return test;
@@ -114,7 +93,14 @@ export function* testDistantJobs(
       return { ...test, results: sample.evaluator.expectations() };
     }
   }
-  return undefined;
+  return found;
+}
+
+/** The periods at these paths no longer count as out of reach. */
+function tested(found: Findings, paths: readonly string[], shortened: FollowUp['shortened'] & {}): Findings {
+  const { notReached = [], ...facts } = found.followUp;
+  const others = notReached.filter(({ name }) => !paths.includes(name));
+  return { ...found, followUp: { ...facts, shortened, ...(others.length > 0 && { notReached: others }) } };
 }
 
 /** The periods to try. Even the largest system gets the first. */
@@ -139,7 +125,7 @@ function isOver(trial: Trial, period: Duration): boolean {
   const remains = ({ kind, levels, grain }: Stock) =>
     kind === 'queue' && levels.at(-1)! > grain + Math.max(...levels.slice(0, levels.length / 2));
   return (
-    period >= GROWTH * (workTimesOf(scenario).at(-1) ?? 0) &&
+    period >= GROWTH * slowestWorkOf(scenario) &&
     !evaluator.steadiness.stocks.all().some(remains) &&
     outcomeOfPeriod(scenario, evaluator).reasons.every((each) => durationWanted(each, trial) === 0)
   );

@@ -29,7 +29,16 @@ import {
 } from '../../scenario/timing.js';
 import { isPermanent } from '../../sim/faults/index.js';
 import { slowestTimerOf } from '../collapse/triggers.js';
-import { ALLOWANCE, ceilingOf, FLOOR, SEEDS, shareOfFloor } from '../evaluate/budget.js';
+import {
+  ALLOWANCE,
+  ceilingOf,
+  FLOOR,
+  GROWTH,
+  LEAD,
+  LENGTH,
+  SEEDS,
+  shareOfFloor,
+} from '../evaluate/budget.js';
 import { operationsOf } from '../evaluate/evaluator.js';
 import { goodputOf } from '../evaluate/goodput.js';
 import { outcomeOf } from '../evaluate/reasons.js';
@@ -48,27 +57,24 @@ import {
 import { continuing } from '../run/earlier.js';
 import { bordersOf } from '../run/grid.js';
 import { rateOf } from '../run/load.js';
+import { dueAt, slowestWorkOf, workTimesOf } from '../run/milestones.js';
 import { outageOf } from '../run/outage.js';
 import { unfinishedPlans } from '../run/plans.js';
 import { cycleOf } from '../run/schedules.js';
+import { durationWanted } from './sample.js';
 import {
+  costOf,
   driftsOf,
-  dueAt,
-  durationWanted,
-  GROWTH,
+  durationFor,
+  isComplete,
   isGrowing,
   isOfWholeRun,
-  LEAD,
+  missesOf,
+  type Procedure,
   pendingIn,
-  workTimesOf,
-} from './needs.js';
-import { costOf, durationFor, isComplete, missesOf, type Procedure, type Trial, trialOf } from './trials.js';
-
-export const LENGTH_MIN: Duration = 3 * SECOND;
-/** Closed-loop clients state no rate. */
-export const LENGTH_WITHOUT_RATE: Duration = 10 * SECOND;
-/** A system that has not recovered this long after the last fault is taken to stay as it is. */
-export const RECOVERY_MAX: Duration = 3600 * SECOND;
+  type Trial,
+  trialOf,
+} from './trials.js';
 
 export const hasOpenTimes = ({ timing }: Scenario): boolean => timing?.open.includes('duration') === true;
 
@@ -108,7 +114,7 @@ function warmUpMax(stated: Scenario): Instant {
 /** Twice the transient of a short pilot run, because other seeds may take longer. What does not settle is measured. */
 function* warmUpWithin(stated: Scenario, models: Models): Procedure<Instant> {
   const most = warmUpMax(stated);
-  let duration = Math.min(most, Math.max(usualLength(stated), GROWTH * (workTimesOf(stated).at(-1) ?? 0)));
+  let duration = Math.min(most, Math.max(usualLength(stated), GROWTH * slowestWorkOf(stated)));
   if (duration < ARRIVAL) return 0;
   const calm = { ...stated, faults: stated.faults.filter(isPermanent), expect: [], observe: [], report: [] };
   for (; ; duration = Math.min(most, GROWTH * duration)) {
@@ -148,18 +154,13 @@ function* byPilotRuns(stated: Scenario, models: Models): Procedure<Scenario> {
   if (starts.length > 0 || !hasLastingLoad(stated) || dayOf(stated) !== undefined) {
     const first = hasLastingLoad(stated) && starts.length > 0 ? Math.min(...starts) : 0;
     const warmUp = open.includes('warmUp') ? wholeSeconds(first / 3) : stated.warmUp;
-    const middle = Math.round((warmUp + (changesOf(planned).at(-1) ?? dayOf(stated) ?? LENGTH_MIN)) / 2);
+    const middle = Math.round((warmUp + (changesOf(planned).at(-1) ?? dayOf(stated) ?? LENGTH.min)) / 2);
     const shift = open.includes('at') ? middle - stated.faults[0]!.at : 0;
     return yield* untilRecovered(withTimes(stated, { warmUp, shift }), models);
   }
   if (planned === stated) return yield* untilSettled(stated, models, true);
-  const { warmUp, duration } = yield* untilSettled({ ...planned, expect: [], observe: [] }, models, false);
-  // The fault can then move against a whole cycle of the schedules.
-  const before = Math.max(
-    usualLength(stated) / 3,
-    ...cyclesOf(stated).map(({ period }) => Math.min(period, duration - warmUp)),
-  );
-  const at = roundUp(wholeSeconds(warmUp + before + SECOND - 1));
+  const { warmUp } = yield* untilSettled({ ...planned, expect: [], observe: [] }, models, false);
+  const at = roundUp(wholeSeconds(warmUp + usualLength(stated) / 3 + SECOND - 1));
   return yield* untilRecovered(withTimes(stated, { warmUp, shift: at - stated.faults[0]!.at }), models);
 }
 
@@ -180,12 +181,12 @@ function usualLength({ clients, nodes }: Scenario): Duration {
     clients,
     ({ arrivals }) => rateOf(arrivals, arrivals.kind === 'profile' ? Infinity : 0) ?? Number.NaN,
   );
-  // An autoscaler decides only a few times a minute.
+  // The number of nodes changes only a few times a minute.
   if (nodes.some(({ lifecycle }) => lifecycle !== undefined)) return USUAL_DURATION;
-  if (Number.isNaN(rate)) return LENGTH_WITHOUT_RATE;
+  if (Number.isNaN(rate)) return LENGTH.withoutRate;
   return Math.min(
     USUAL_DURATION,
-    Math.max(LENGTH_MIN, wholeSeconds((FLOOR.operations * SECOND) / FLOOR.seeds / rate)),
+    Math.max(LENGTH.min, wholeSeconds((FLOOR.operations * SECOND) / FLOOR.seeds / rate)),
   );
 }
 
@@ -204,9 +205,11 @@ const isImproving = (trial: Trial): boolean =>
   unfinishedPlans(trial.scenario, trial.evaluator.runs).length > 0 ||
   trial.evaluator.steadiness.stocks.all().some(({ kind, levels }) => kind === 'queue' && isDraining(levels));
 
-/** Whether a queue grows, and no limit will end that. */
-const isOverloaded = (trial: Trial): boolean =>
-  isGrowing(trial) && driftsOf(trial).every(({ limit }) => limit === Infinity);
+/** Whether a queue grows in two successive pilot runs, and neither a limit nor anything else will end that. */
+const staysOverloaded = (earlier: Trial, trial: Trial): boolean =>
+  [earlier, trial].every(
+    (each) => isGrowing(each) && driftsOf(each).every(({ limit }) => limit === Infinity),
+  ) && !isImproving(trial);
 
 /** Moves the period of an overload past the queues that settle, as while an autoscaler acts. They would be taken for its cause. */
 function afterOtherQueues(stated: Scenario, early: Scenario, pilot: Trial): Scenario {
@@ -259,10 +262,8 @@ function* untilSettled(stated: Scenario, models: Models, isMeasured: boolean): P
       return trial.scenario;
     const longer = yield* trialOf(continuing(trial, fixed(stated, leadOf(end), end)), models, [stated.seed]);
     if (!isComplete(longer)) return trial.scenario;
-    const lasts = (state: (each: Trial) => boolean) => state(trial) && state(longer) && !isImproving(longer);
-    if (lasts(isOverloaded)) return continuing(longer, afterOtherQueues(stated, trial.scenario, longer));
-    const isSteady = driftsOf(longer).length === 0 && reactionTime(longer, models) === 0;
-    if (lasts(isFarOff) && isSteady && missesOf(longer).size >= missesOf(trial).size) return longer.scenario;
+    if (staysOverloaded(trial, longer))
+      return continuing(longer, afterOtherQueues(stated, trial.scenario, longer));
     trial = longer;
   }
 }
@@ -354,17 +355,16 @@ function* untilRecovered(stated: Scenario, models: Models): Procedure<Scenario> 
   }
 }
 
-/** Whether more time would only add to a failure. While a disturbance lasts, every timer first gets the time to act. */
+/** Whether the system will stay as it is, or only get worse. While a disturbance lasts, every timer first gets the time to act. */
 function cannotRecover(earlier: Trial | undefined, trial: Trial, waited: Duration, models: Models): boolean {
-  const { scenario, evaluator } = trial;
+  const { scenario } = trial;
   const { faults, timing } = scenario;
-  if (waited > RECOVERY_MAX) return unfinishedPlans(scenario, evaluator.runs).length === 0;
   if (isImproving(trial)) return false;
-  if (faults.length === 0 && earlier && isOverloaded(earlier) && isOverloaded(trial)) return true;
-  if (missesOf(trial).verdict !== 'fail') return false;
+  if (faults.length === 0 && earlier && staysOverloaded(earlier, trial)) return true;
   const hasEnded =
     faults.length > 0 && faults.every((each) => isPermanent(each) || each.duration !== undefined);
-  if (hasEnded && driftsOf(trial).some(({ kind }) => kind === 'queue')) return true;
+  const isGrowingWorse = hasEnded && driftsOf(trial).some(({ kind }) => kind === 'queue');
+  if (isGrowingWorse && missesOf(trial).verdict === 'fail') return true;
   const slowest = Math.max(
     slowestTimerOf({ scenario, models }),
     ...timing!.timers.map(({ length }) => length),

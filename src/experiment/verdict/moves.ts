@@ -6,16 +6,16 @@
 
 import { isIdle } from '../../analysis/run-record.js';
 import { numbersFrom } from '../../kernel/collect.js';
-import { MILLISECOND } from '../../kernel/time.js';
+import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import { isCorrectness } from '../../scenario/expectations/bounded.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { entriesOf, isMovable, withTimes } from '../../scenario/timing.js';
-import { ceilingOf, FLOOR, SEEDS, seedsWithin } from '../evaluate/budget.js';
+import { ceilingOf, FLOOR, LEAD, MOVES, SEEDS, seedsWithin } from '../evaluate/budget.js';
 import { ARRIVAL, regularWork } from '../run/course.js';
 import { schedulesOf } from '../run/schedules.js';
+import { type Findings, firmReasonsOf, missedIn, type Probe, withFacts } from './findings.js';
 import { chooseTimes, hasOpenTimes } from './horizon.js';
-import { LEAD } from './needs.js';
 import {
   checking,
   confirm,
@@ -23,6 +23,7 @@ import {
   type Inquiry,
   isComplete,
   isMissed,
+  missesOf,
   type Procedure,
   requirementsOf,
   suspicionsOf,
@@ -30,28 +31,18 @@ import {
   trialOf,
 } from './trials.js';
 
-export interface Moves {
-  /** The number of other times at which all faults had an effect. */
-  readonly tried: number;
-  /** The runs at a time that misses an expectation. */
-  readonly missed?: Trial;
-}
+export const movedFaults: Probe = {
+  applies: ({ scenario }) => shiftsOf(scenario, SEEDS.min).length > 0,
+  run: moveFaults,
+};
 
-/** If one time in seven is unlucky, this many moves find one with 95 % probability. */
-export const MOVES_MAX = 20;
-
-/** The number of the worst moves that are tested on fresh seeds. */
-export const SUSPECTS_MAX = 2;
-
-export const canMove = (scenario: Scenario): boolean => shiftsOf(scenario, SEEDS.min).length > 0;
-
-/** @param stated the scenario of `measured` before its times were chosen */
-export function* moveFaults(stated: Scenario, measured: Trial, inquiry: Inquiry): Procedure<Moves> {
+function* moveFaults(found: Findings, inquiry: Inquiry): Procedure<Findings> {
+  const { measured } = found;
   const { scenario, evaluator } = measured;
-  const { models } = inquiry;
+  const { models, scenario: stated } = inquiry;
   // Large runs get fewer moves, because a busy system always has random work in progress.
   const work = inquiry.isScreening ? (FLOOR.work * SEEDS.min) / FLOOR.seeds : FLOOR.work;
-  const count = Math.min(MOVES_MAX, seedsWithin(Math.min(ceilingOf(scenario), work), costOf(measured)));
+  const count = Math.min(MOVES.max, seedsWithin(Math.min(ceilingOf(scenario), work), costOf(measured)));
   const suspects: { readonly trial: Trial; readonly size: number }[] = [];
   let tried = 0;
   for (const [i, shift] of shiftsOf(scenario, count).entries()) {
@@ -64,11 +55,15 @@ export function* moveFaults(stated: Scenario, measured: Trial, inquiry: Inquiry)
     if (size > 0) suspects.push({ trial, size });
     if (size === Infinity) break;
   }
-  for (const { trial } of suspects.sort((a, b) => b.size - a.size).slice(0, SUSPECTS_MAX)) {
+  const own = withFacts(found, tried > 0 ? { faultTimes: tried } : {});
+  const timeOf = (trial: Trial) => trial.scenario.faults.find(isMovable)!.at / SECOND;
+  for (const { trial } of suspects.sort((a, b) => b.size - a.size).slice(0, MOVES.confirmed)) {
     const missed = yield* confirm(trial, inquiry, yield* asReplayed(stated, trial.scenario, models));
-    if (isMissed(missed)) return { tried, missed };
+    // An open bound at the stated time matters more than one at another time.
+    if (isMissed(missed) && (missesOf(missed).verdict === 'fail' || firmReasonsOf(own, inquiry).length === 0))
+      return missedIn(missed, own, { moved: { from_s: timeOf(measured), to_s: timeOf(missed) } });
   }
-  return { tried };
+  return own;
 }
 
 /** The expectations that apply at any time of the faults. A bound on their own period does, even if it describes their effect. */

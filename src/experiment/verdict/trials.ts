@@ -3,6 +3,7 @@
  * serves the commands, which have worker threads, and the test library, which is synchronous.
  */
 
+import type { Reason } from '../../analysis/results/reason.js';
 import type { ExpectationResult } from '../../analysis/results/result.js';
 import { mean } from '../../analysis/stats/interval.js';
 import { worst } from '../../analysis/verdict.js';
@@ -13,18 +14,21 @@ import {
   isStatistical,
   limitsImprovement,
 } from '../../scenario/expectations/bounded.js';
-import { type Expectation, withoutWindow } from '../../scenario/expectations/index.js';
+import { type Expectation, isMetric, withoutWindow } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { DURATION_MAX } from '../../scenario/timing.js';
 import { scaleOf } from '../evaluate/bounds/finding.js';
-import { ceilingOf, SEEDS, seedsWithin, workOf } from '../evaluate/budget.js';
+import { ALLOWANCE, ceilingOf, SEEDS, seedsWithin, workOf } from '../evaluate/budget.js';
 import { createEvaluator, type Evaluator, type EvaluatorOptions } from '../evaluate/evaluator.js';
-import { type Outcome, outcomeOf, verdictOfReason } from '../evaluate/reasons.js';
+import { type Outcome, outcomeOf, outcomeOfPeriod, verdictOfReason } from '../evaluate/reasons.js';
+import type { Drift } from '../evaluate/stocks.js';
 import { theoryOf } from '../predict/theory.js';
 import { hasConstantLoad } from '../run/constant-load.js';
 import { changesOf } from '../run/course.js';
+import { unsettledReasons } from '../run/hazards/index.js';
 import type { Collector } from '../run/job.js';
+import { dueAt } from '../run/milestones.js';
 import { seedAt } from '../run/seeds.js';
 import { seedsOf } from '../run/simulate.js';
 import type { RunSummary } from '../run/summary.js';
@@ -56,9 +60,49 @@ export const durationFor = (work: number, trial: Trial): Instant =>
 export const seedsForPass = (trial: Trial): number =>
   Math.min(trial.evaluator.floor, seedsWithin(ceilingOf(trial.scenario), costOf(trial)));
 
-/** What the steps of one verdict share. */
-export interface Inquiry {
+export const precautionReach = (trial: Trial): Instant =>
+  durationFor(ALLOWANCE.precaution * ceilingOf(trial.scenario), trial);
+
+export const driftsOf = ({ evaluator }: Trial): readonly Drift[] => evaluator.steadiness.stocks.drifts();
+
+export const isGrowing = ({ evaluator }: Trial): boolean =>
+  evaluator.steadiness.steadiness.kind === 'growing';
+
+/** The processes that the models report as unfinished, with the times at which they will have acted. */
+export const pendingIn = ({ scenario, evaluator }: Trial): readonly Reason[] =>
+  unsettledReasons(scenario, evaluator.runs).filter((reason) => dueAt(reason) !== undefined);
+
+export const reasonsOf = ({ scenario, evaluator }: Trial, { isApart }: Question): readonly Reason[] =>
+  outcomeOfPeriod(scenario, evaluator).reasons.filter((each) => !isApart?.(each));
+
+/** Whether a bound is on a statistic that more time only makes more precise. */
+export const isOfWholeRun = (bound: Expectation): boolean => isMetric(bound) && !boundedBy(bound)!.isMaximum;
+
+export interface Question {
+  /** The scenario as it was parsed, before any times were chosen. */
+  readonly scenario: Scenario;
   readonly models: Models;
+  /** Whether the number of runs is fixed. Otherwise the stopping rule decides it. */
+  readonly hasFixedRuns?: boolean;
+  /** A replay is never continued, and its faults stay where they are. The same holds for the cases of a hunt, which have no `timing`. */
+  readonly isReplay?: boolean | undefined;
+  /** The stopping rule of a search, for runs that replace the measured ones. */
+  readonly stopping?: Pick<EvaluatorOptions, 'confidence' | 'runsMax' | 'isScreening' | 'deciding'>;
+  /**
+   * What the command's budget leaves for this verdict and its first runs. It gets at most the ceiling. Precautions and moved
+   * faults do not depend on it, so a small budget may leave a verdict open, but does not hide a failure from them.
+   */
+  readonly budget?: number | undefined;
+  /** The most work for longer runs, if a search would rather try another value. */
+  readonly sampleWork?: number | undefined;
+  /** Selects the reasons that a search reports apart from its verdict. They do not end the procedure. */
+  readonly isApart?: (reason: Reason) => boolean;
+  /** Set if the decision only chooses the next value of a search. A later miss of one seed is then not confirmed. */
+  readonly isScouting?: boolean;
+}
+
+/** What the steps of one verdict share. */
+export interface Inquiry extends Question {
   /** See `EvaluatorOptions`. */
   readonly isScreening: boolean;
   /** The work that is left of the verdict's budget. It falls with each run. */
@@ -181,6 +225,11 @@ export function* confirm(
     isScreening,
     workLeft,
   });
+}
+
+export function* confirmedMiss(suspect: Trial, inquiry: Inquiry): Procedure<Trial | undefined> {
+  const fresh = isSuspected(suspect) ? yield* confirm(suspect, inquiry) : undefined;
+  return fresh && isMissed(fresh) ? fresh : undefined;
 }
 
 /** The scenario with only these expectations. Observed rules stay, because they excuse their violations. */

@@ -7,23 +7,11 @@ import { emptyMetrics } from '../../../src/analysis/metrics/metrics.js';
 import { windowStep } from '../../../src/analysis/metrics/windows.js';
 import { SATURATED, VIOLATING_SHARE_MAX } from '../../../src/analysis/results/subject.js';
 import { ERRORS_MIN, OVERLOAD_MIN } from '../../../src/analysis/stats/drift.js';
-import {
-  ALLOWANCE,
-  BUDGET,
-  CEILING,
-  FLOOR,
-  PROGRAM_WEIGHT,
-  RUN_OVERHEAD,
-  SEEDS,
-} from '../../../src/experiment/evaluate/budget.js';
+import * as budget from '../../../src/experiment/evaluate/budget.js';
+import { BEGINNING } from '../../../src/experiment/evaluate/stocks.js';
 import { CHOICES_MAX, CLEAR_FACTOR, SEEDS_PER_CHOICE } from '../../../src/experiment/evaluate/stopping.js';
 import { schedulesOf } from '../../../src/experiment/run/schedules.js';
 import type { RunSummary } from '../../../src/experiment/run/summary.js';
-import { FOLLOWED_MAX } from '../../../src/experiment/verdict/continuation.js';
-import { LENGTH_MIN, LENGTH_WITHOUT_RATE, RECOVERY_MAX } from '../../../src/experiment/verdict/horizon.js';
-import { MOVES_MAX, SUSPECTS_MAX } from '../../../src/experiment/verdict/moves.js';
-import { GROWTH, LEAD } from '../../../src/experiment/verdict/needs.js';
-import { LENGTHENINGS_MAX } from '../../../src/experiment/verdict/verdict.js';
 import { MILLISECOND, SECOND } from '../../../src/kernel/time.js';
 import { boundedBy } from '../../../src/scenario/expectations/bounded.js';
 import { holds } from '../../../src/scenario/expectations/holds.js';
@@ -48,11 +36,14 @@ interface System {
   value?(run: { noise: number; from: number; to: number; faultAt: number; jobAt: number }): number;
   /** The use of a resource whose limit is 1,000. */
   use?(second: number): number;
+  /** The length of its queue, which has no limit. */
+  queue?(second: number): number;
   readonly eventsPerSecond?: number;
+  readonly recoveredAt?: number;
 }
 
 function recordOf(
-  { value = () => 50, use, eventsPerSecond = 5000 }: System,
+  { value = () => 50, use, queue, eventsPerSecond = 5000, recoveredAt }: System,
   scenario: Scenario,
   seed: string,
 ): RunSummary {
@@ -66,7 +57,10 @@ function recordOf(
       noise: normal(stream(seed)),
     });
   const step = windowStep(duration);
-  const levels = use && times(Math.floor(duration / step), (i) => use(((i + 1) * step) / SECOND));
+  const stockOf = (kind: 'use' | 'queue', limit: number, levelAt?: (second: number) => number) => {
+    const levels = levelAt && times(Math.floor(duration / step), (i) => levelAt(((i + 1) * step) / SECOND));
+    return levels ? [{ group: 'api', name: 'threads', kind, limit, grain: 1, levels }] : [];
+  };
   return {
     seed,
     engine: { name: 'general', reason: '' },
@@ -74,8 +68,9 @@ function recordOf(
     events: eventsPerSecond * run.to,
     endedAt: duration,
     stopped: undefined,
+    ...(recoveredAt && { recoveredAt }),
     metrics: { ...emptyMetrics(scenario), runs: 1 },
-    stocks: levels ? [{ group: 'api', name: 'threads', kind: 'use', limit: 1000, grain: 1, levels }] : [],
+    stocks: [...stockOf('use', 1000, use), ...stockOf('queue', Infinity, queue)],
     evaluations: scenario.expect.map((each) =>
       evaluation(holds(boundedBy(each)!, own) ? 'pass' : 'fail', '', 1000, { value: own }),
     ),
@@ -221,6 +216,19 @@ describe('a stock', () => {
     expect(verdictOf(late, { effort: '0.9' }).verdict).toBe('inconclusive');
   });
 
+  test('of a saturated resource is followed although it shows no drift yet, if the runs are small', () => {
+    const slight = {
+      eventsPerSecond: 100,
+      queue: () => 5,
+      value: ({ to }: { to: number }) => (to > 500 ? 900 : 50),
+    };
+    expect([960, 900].map((level) => verdictOf({ ...slight, use: () => level }).verdict)).toEqual([
+      'fail',
+      'pass',
+    ]);
+    expect(verdictOf({ ...slight, use: () => 960, eventsPerSecond: 10_000 }).followUp).toEqual({});
+  });
+
   test('that creeps like a high-water mark is not followed', () => {
     expect(verdictOf({ use: (second) => 100 + 20 * Math.log(second) }).followUp).toEqual({});
   });
@@ -239,7 +247,7 @@ test('a verdict without any budget left still waits for a timer, and moves its f
   const [without, usual] = [0, undefined].map(
     (work) => verdictOf({ eventsPerSecond: 1000 }, fault, undefined, work).followUp.faultTimes,
   );
-  expect(usual).toBeGreaterThan(SEEDS.min);
+  expect(usual).toBeGreaterThan(budget.SEEDS.min);
   expect(without).toBe(usual);
 });
 
@@ -273,6 +281,12 @@ describe('without a duration, a run', () => {
       from: 100,
       to: 500,
     });
+  });
+
+  test('ends once every timer has had its time, if the system stays as it is', () => {
+    const lost = { ...open, faults: '[{ at: 30s, pause: api }]' };
+    // A minute and a window follow the fault, and that time grows once.
+    expect(verdictOf({ recoveredAt: Infinity }, lost)).toMatchObject({ verdict: 'pass', to: 30 + 4 * 70 });
   });
 
   describe('of a job that is too rare for all seeds', () => {
@@ -339,7 +353,7 @@ test('a lower bound moves with a fault only if it is about the time of that faul
   ]);
 });
 
-test('the table in the documentation has the values of the code', () => {
+test('the table in the documentation has all the constants of the code', () => {
   const page = readFileSync(new URL('../../../docs/explanation/verdicts.md', import.meta.url), 'utf8');
   const cells = page
     .split('## Constants')[1]!
@@ -349,23 +363,10 @@ test('the table in the documentation has the values of the code', () => {
     .join(' ')
     .match(/\d[\d,.]*/g)!
     .map((each) => Number(each.replaceAll(',', '')));
-  expect(numbers).toEqual([
-    ...[FLOOR, SEEDS, CEILING, BUDGET, ALLOWANCE].flatMap(Object.values),
-    RUN_OVERHEAD,
-    PROGRAM_WEIGHT,
-    SEEDS_PER_CHOICE,
-    CHOICES_MAX,
-    CLEAR_FACTOR,
-    VIOLATING_SHARE_MAX,
-    ...[USUAL_DURATION, LENGTH_MIN, LENGTH_WITHOUT_RATE, RECOVERY_MAX].map((time) => time / SECOND),
-    LEAD,
-    GROWTH,
-    LENGTHENINGS_MAX,
-    FOLLOWED_MAX,
-    ERRORS_MIN,
-    OVERLOAD_MIN,
-    SATURATED,
-    MOVES_MAX,
-    SUSPECTS_MAX,
-  ]);
+  const own = Object.values(budget).flatMap((each) => (typeof each === 'function' ? [] : each));
+  const others = [SEEDS_PER_CHOICE, CHOICES_MAX, CLEAR_FACTOR, VIOLATING_SHARE_MAX, USUAL_DURATION];
+  const all = [...own, ...others, 1 / BEGINNING, ERRORS_MIN, OVERLOAD_MIN, SATURATED]
+    .flatMap((each) => (typeof each === 'number' ? each : Object.values(each)))
+    .map((value) => (value >= SECOND ? value / SECOND : value));
+  expect(numbers.toSorted()).toEqual(all.toSorted());
 });

@@ -85,6 +85,13 @@ test.each([
   expect(followUp.heldUntil_s).toBeLessThanOrEqual(most);
 });
 
+// The remaining threads have a load of 105 %. The backlog needs hours to stand out from its noise.
+test.each(['1000', '2000', '3000'])('a slight overload after a crash fails from the seed %s', (seed) => {
+  const url = new URL('../../corpus/messaging/lost-worker-with-slow-jobs.yaml', import.meta.url);
+  for (const times of [{}, { duration: '5min' }])
+    expect(decided(parsed(readFileSync(url, 'utf8'), { seed, ...times })).verdict).toBe('fail');
+});
+
 describe('a file without a duration', () => {
   test('measures seconds at a high rate, and hours at a low one', () => {
     expect(timesOf({ [ARRIVALS]: 'poisson(10000/s)', [STEPS]: '[wait 1ms]' }).length_s).toBe(3);

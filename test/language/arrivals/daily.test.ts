@@ -1,7 +1,7 @@
 /** Daily traffic: its mean and peak, the times of its arrivals, and the clock that client groups share. */
 import { describe, expect, test } from 'vitest';
 import { builtinModels } from '../../../models/index.js';
-import { describeTraffic } from '../../../src/experiment/evaluate/traffic.js';
+import { describeTraffic } from '../../../src/experiment/explain/traffic.js';
 import { loadOf } from '../../../src/experiment/run/load.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import { atan2, cos, sin } from '../../../src/kernel/math.js';

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { chooseCharts, type Spec } from '../../../reports/charts/index.js';
 import { leadership } from '../../../reports/charts/leadership.js';
 import { createRenderer } from '../../../reports/pages/render.js';
-import { boundSeriesOf } from '../../../src/experiment/evaluate/group-sizes/bound-series.js';
+import { boundSeriesOf } from '../../../src/experiment/explain/group-sizes/bound-series.js';
 import { summarise } from '../../../src/experiment/run/summary.js';
 import { MS } from '../../analysis/operations.js';
 import { bound, content, many, record, scenario } from '../../experiment/runs.js';

@@ -9,7 +9,7 @@ import { imbalanceOf, type StationMetrics, stationKey } from '../../../analysis/
 import { SATURATED } from '../../../analysis/results/subject.js';
 import { correlationTime, type LoadedQueue } from '../../../analysis/stats/correlation.js';
 import type { Duration, Instant } from '../../../kernel/time.js';
-import { CORES, CPU_LIMIT } from '../../../sim/pods/resources.js';
+import { quotaOf } from '../../run/hazards/index.js';
 import { type Memory, missingShare } from './length.js';
 
 /** What a scenario states about a group's queues. */
@@ -47,7 +47,7 @@ export interface StationSums
     StationMetrics,
     'group' | 'resource' | 'servers' | 'nodes' | 'isHeld' | 'isElastic' | 'queueLimit'
   > {
-  /** For cores: whether a CPU limit allows less than they could do. */
+  /** Whether a quota allows less than the servers could do. */
   isThrottled: boolean;
   time: Duration;
   busy: number;
@@ -113,8 +113,9 @@ export function addStation(
 ): void {
   const { arrivals, nodes, hottest } = station;
   sums.time += station.time;
-  // Under a CPU limit, the cores are saturated when the quota is used up, so they count as busy in that proportion.
-  const limit = station.resource === CORES ? meters.get(stationKey(station.group, CPU_LIMIT)) : undefined;
+  // The servers are saturated when their quota is used up, so they count as busy in that proportion.
+  const quota = quotaOf(station.resource);
+  const limit = quota === undefined ? undefined : meters.get(stationKey(station.group, quota));
   const scale =
     limit && station.servers < Infinity ? Math.max(1, station.servers / nodes / limit.capacity) : 1;
   sums.isThrottled ||= scale > 1;
@@ -184,7 +185,8 @@ export function confirmedSaturation(sums: StationSums, stated: StatedQueue): Sat
   const staysBusy =
     scheduledShare > 0 && (isBusy(sums) || busy >= SATURATED * scheduledShare * time * servers);
   if (!isNearlyFull && !staysBusy) return undefined;
-  const ofLimit = resource === CORES ? stated.saturation?.(CPU_LIMIT) : undefined;
+  const quota = quotaOf(resource);
+  const ofLimit = quota === undefined ? undefined : stated.saturation?.(quota);
   const saturation = ofLimit ?? stated.saturation?.(resource);
   if (saturation?.isScheduled && staysBusy) return saturation;
   if (!isNearlyFull) return undefined;

@@ -7,10 +7,10 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import { hasConstantLoad } from '../constant-load.js';
 import { crashLoopReasons, leakReasons } from './memory.js';
 
-type RunFacts = { readonly [K in 'pods' | 'misfits']?: RunRecord[K] | undefined };
+export type ModelFacts = { readonly [K in 'pods' | 'misfits']?: RunRecord[K] | undefined };
 
 /** The processes that the simulator knows to be unfinished at the end of the runs. */
-export const unsettledReasons = (scenario: Scenario, runs: readonly RunFacts[]): readonly Reason[] => [
+export const unsettledReasons = (scenario: Scenario, runs: readonly ModelFacts[]): readonly Reason[] => [
   ...leakReasons(runs),
   ...crashLoopReasons(scenario, runs),
   ...resizingIn(scenario, runs),
@@ -19,7 +19,7 @@ export const unsettledReasons = (scenario: Scenario, runs: readonly RunFacts[]):
 ];
 
 /** The worst case of each group. Runs with pending nodes or without evictions do not test the stated design. */
-export function misfitsIn(runs: readonly RunFacts[]): Reason[] {
+export function misfitsIn(runs: readonly ModelFacts[]): Reason[] {
   const byGroup = groupedBy(
     runs
       .flatMap(({ misfits = [] }) => misfits)
@@ -32,14 +32,14 @@ export function misfitsIn(runs: readonly RunFacts[]): Reason[] {
 }
 
 /** The groups whose autoscaler is still moving at the end of most runs. Under a changing load, it is meant to. */
-function resizingIn(scenario: Scenario, runs: readonly RunFacts[]): Reason[] {
+function resizingIn(scenario: Scenario, runs: readonly ModelFacts[]): Reason[] {
   const moves = runs.flatMap(({ misfits = [] }) => misfits).filter((each) => each.kind === 'resizing');
   if (moves.length === 0 || !hasConstantLoad(scenario)) return [];
   return inMostRuns(moves, runs);
 }
 
 /** The groups with a defect that no run has reached. */
-function dormantIn(runs: readonly RunFacts[]): Reason[] {
+function dormantIn(runs: readonly ModelFacts[]): Reason[] {
   const defects = runs
     .flatMap(({ misfits = [] }) => misfits)
     .filter((each) => each.kind === 'dormant defect');
@@ -49,7 +49,7 @@ function dormantIn(runs: readonly RunFacts[]): Reason[] {
 }
 
 /** The operations whose pushed messages have had no receiver in any run. */
-export function unaddressedIn(runs: readonly RunFacts[]): Reason[] {
+export function unaddressedIn(runs: readonly ModelFacts[]): Reason[] {
   const pushes = runs.flatMap(({ misfits = [] }) => misfits).filter((each) => each.kind === 'no receiver');
   return [...groupedBy(pushes, (each) => JSON.stringify(each)).values()].flatMap((all) =>
     all.length === runs.length ? all[0]! : [],
@@ -57,7 +57,7 @@ export function unaddressedIn(runs: readonly RunFacts[]): Reason[] {
 }
 
 /** The groups whose sessions still begin or drain at the end of most runs. */
-function movingIn(runs: readonly RunFacts[]): Reason[] {
+function movingIn(runs: readonly ModelFacts[]): Reason[] {
   const moves = runs.flatMap(({ misfits = [] }) => misfits).filter((each) => each.kind === 'moving sessions');
   return inMostRuns(moves, runs);
 }
@@ -65,7 +65,7 @@ function movingIn(runs: readonly RunFacts[]): Reason[] {
 /** For each group that is still changing at the end of at least half of the runs, the case that needs the longest run. */
 const inMostRuns = (
   moves: readonly ReasonOf<'resizing' | 'moving sessions'>[],
-  runs: readonly RunFacts[],
+  runs: readonly ModelFacts[],
 ): Reason[] =>
   [...groupedBy(moves, ({ group }) => group).values()]
     .filter((all) => 2 * all.length >= runs.length)

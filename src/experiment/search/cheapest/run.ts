@@ -12,7 +12,7 @@ import { currencyIn } from '../../../scenario/price.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { SEEDS } from '../../evaluate/budget.js';
-import { trafficOf } from '../../evaluate/traffic.js';
+import { trafficOf } from '../../explain/traffic.js';
 import { theoryOf } from '../../predict/theory.js';
 import type { Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';

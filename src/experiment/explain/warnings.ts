@@ -1,17 +1,15 @@
 /** Collects the warnings about the runs of a scenario. */
 
 import type { Warning } from '../../analysis/warnings.js';
-import { gcWarnings } from '../../scenario/gc-notes.js';
-import { unreceivedWarnings } from '../../scenario/received.js';
-import type { RunFindings, Scenario } from '../../scenario/scenario.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Evaluator } from '../evaluate/evaluator.js';
+import { seedsFor } from '../evaluate/stopping.js';
 import { placementChoices } from '../run/hazards/choices.js';
 import { drainWarnings } from '../run/hazards/drains.js';
+import { lostWorkWarnings } from '../run/hazards/lost-work.js';
 import { memoryWarnings } from '../run/hazards/memory.js';
-import { unfinishedPlans } from '../run/plans.js';
-import type { Evaluator } from './evaluator.js';
-import { lostWorkWarnings } from './lost-work.js';
-import { seedsFor } from './stopping.js';
-import { unmeasuredWarnings } from './unmeasured.js';
+import { unmeasuredWarnings } from '../run/hazards/unmeasured.js';
+import { modelWarnings } from '../run/model-warnings.js';
 
 export function warningsOf(scenario: Scenario, evaluator: Evaluator): Warning[] {
   const { runs, merged } = evaluator;
@@ -28,16 +26,6 @@ export function warningsOf(scenario: Scenario, evaluator: Evaluator): Warning[] 
     ...placementWarnings(scenario, evaluator),
   ];
 }
-
-/** The warnings about models and their settings. */
-export const modelWarnings = (scenario: Scenario, found: RunFindings): Warning[] => [
-  ...scenario.families.flatMap(({ warnings }) => warnings.flatMap((check) => check(scenario, found))),
-  ...unfinishedPlans(scenario, found.runs).map(
-    ({ name, group }): Warning => ({ kind: 'unfinished plan', plan: name, group }),
-  ),
-  ...gcWarnings(scenario),
-  ...unreceivedWarnings(scenario),
-];
 
 function placementWarnings(scenario: Scenario, evaluator: Evaluator): readonly Warning[] {
   const needed = seedsFor(placementChoices(scenario, evaluator.merged));

@@ -1,6 +1,7 @@
-/** Withholds the pass of a bound on pushed messages if the work that never reached its push could break the bound. */
+/** Finds the work that never reached its push, if it could break a bound on pushed messages. */
 import { formatCount } from '../../../analysis/format.js';
 import { finishedQuantile, type Sample, sizeOf, sorted } from '../../../analysis/metrics/sample.js';
+import type { ExpectationReason } from '../../../analysis/results/expectation-reason.js';
 import type { UnpushedRecord } from '../../../analysis/run-record.js';
 import { greatest, groupedBy, sumOf } from '../../../kernel/collect.js';
 import type { Duration } from '../../../kernel/time.js';
@@ -8,8 +9,7 @@ import { END_TO_END } from '../../../model/end-to-end.js';
 import { holds } from '../../../scenario/expectations/holds.js';
 import { type Expectation, withoutWindow } from '../../../scenario/expectations/index.js';
 import { evaluateMeasured, type Measured, metricsIn } from '../../../scenario/expectations/measured.js';
-import type { RunSummary } from '../../run/summary.js';
-import type { Finding } from './finding.js';
+import type { RunSummary } from '../summary.js';
 
 type Run = Pick<RunSummary, 'measures' | 'unpushed'>;
 
@@ -19,25 +19,29 @@ const MISSED = 'missed';
 /** Every run ends with messages on their way. One counts as stalled if its age is this multiple of the p99 of deliveries. */
 const STALLED_FACTOR = 2;
 
-export function withUnpushed(expectation: Expectation, found: Finding, runs: readonly Run[]): Finding {
+export function unpushedFor(
+  expectation: Expectation,
+  observed: string,
+  runs: readonly Run[],
+): ExpectationReason | undefined {
   const bound = withoutWindow(expectation);
-  if (found.verdict !== 'pass' || bound.kind !== 'measured' || holds(bound, Infinity)) return found;
-  if (bound.measure !== DELIVERY && bound.measure !== MISSED) return found;
+  if (bound.kind !== 'measured' || holds(bound, Infinity)) return undefined;
+  if (bound.measure !== DELIVERY && bound.measure !== MISSED) return undefined;
   const losses = runs.flatMap((run) => lossesOf(expectation, bound, run));
-  if (losses.length === 0) return found;
+  if (losses.length === 0) return undefined;
   const measures = runs.flatMap((run) => run.measures);
   const receivers = Math.ceil(sumOf(losses, (each) => each.receivers));
   const worstCase = withMissed(bound, metricsIn(bound, measures), receivers);
   // A time window may consist of lost work alone, however little of it there is.
-  if (expectation === bound && evaluateMeasured(bound, worstCase).verdict === 'pass') return found;
+  if (expectation === bound && evaluateMeasured(bound, worstCase).verdict === 'pass') return undefined;
   const [stage, own] = greatest([...groupedBy(losses, (each) => each.stage)], ([, all]) =>
     sumOf(all, (each) => each.receivers),
   )!;
   const count = sumOf(own, ({ messages }) => messages);
   const explanation =
-    `observed ${found.observed}, but this leaves out ${formatCount(count, 'message')} that ${stage} lost or did not ` +
+    `observed ${observed}, but this leaves out ${formatCount(count, 'message')} that ${stage} lost or did not ` +
     `finish before the push to ${bound.group}. To count such messages, bound ${stage}.${END_TO_END}`;
-  return { ...found, verdict: 'inconclusive', reason: { kind: 'check', explanation }, test: undefined };
+  return { kind: 'check', explanation };
 }
 
 /** The messages that count against the bound, by stage. Each is taken to have as many receivers as the average push. */

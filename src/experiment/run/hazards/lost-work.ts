@@ -1,16 +1,16 @@
 /** Warns about work that was finally lost or failed, but for which no client waits. */
 
-import { sizeOf } from '../../analysis/metrics/sample.js';
-import type { Warning } from '../../analysis/warnings.js';
-import { sumOf } from '../../kernel/collect.js';
-import { END_TO_END } from '../../model/end-to-end.js';
-import { enqueues } from '../../model/extensions.js';
-import { groupsCalledBy, upstreamOf } from '../../scenario/called-groups.js';
-import { type Expectation, groupOf, withoutWindow } from '../../scenario/expectations/index.js';
-import { modelOf } from '../../scenario/model-of.js';
-import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
-import { isOfWholeGroup } from '../../sim/world/part-measures.js';
-import type { RunSummary } from '../run/summary.js';
+import { sizeOf } from '../../../analysis/metrics/sample.js';
+import type { Warning } from '../../../analysis/warnings.js';
+import { sumOf } from '../../../kernel/collect.js';
+import { END_TO_END } from '../../../model/end-to-end.js';
+import { enqueues } from '../../../model/extensions.js';
+import { groupsCalledBy, upstreamOf } from '../../../scenario/called-groups.js';
+import { type Expectation, groupOf, withoutWindow } from '../../../scenario/expectations/index.js';
+import { modelOf } from '../../../scenario/model-of.js';
+import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
+import { isOfWholeGroup } from '../../../sim/world/part-measures.js';
+import type { RunSummary } from '../summary.js';
 
 type Runs = readonly Pick<RunSummary, 'measures' | 'schedules'>[];
 

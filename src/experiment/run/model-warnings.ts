@@ -1,0 +1,16 @@
+/** The warnings about models and their settings. */
+
+import type { Warning } from '../../analysis/warnings.js';
+import { gcWarnings } from '../../scenario/gc-notes.js';
+import { unreceivedWarnings } from '../../scenario/received.js';
+import type { RunFindings, Scenario } from '../../scenario/scenario.js';
+import { unfinishedPlans } from './plans.js';
+
+export const modelWarnings = (scenario: Scenario, found: RunFindings): Warning[] => [
+  ...scenario.families.flatMap(({ warnings }) => warnings.flatMap((check) => check(scenario, found))),
+  ...unfinishedPlans(scenario, found.runs).map(
+    ({ name, group }): Warning => ({ kind: 'unfinished plan', plan: name, group }),
+  ),
+  ...gcWarnings(scenario),
+  ...unreceivedWarnings(scenario),
+];
