@@ -8,6 +8,7 @@ export const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 
 const MODULES = `experiment/experiment experiment/local-runner experiment/run-one experiment/run-scenario
   experiment/run/constant-load experiment/run/load experiment/run/simulate host/cli/commands/limit
+  host/cli/commands/compare host/cli/commands/report host/cli/commands/run host/cli/commands/sweep
   host/cli/commands/size host/files/scenario-file
   kernel/kernel scenario/edit scenario/expectations/bounded scenario/print`.split(/\s+/);
 
@@ -58,10 +59,12 @@ export async function openBuild(checkout, folder) {
       const runner = api.createLocalRunner('campaign', { histories: 'needed' });
       return (await api.runScenario(source, await source.load(), { advice, report: false }, runner)).result;
     },
-    /** The result of `foretell size` or `foretell limit`. */
-    async search(command, design, options) {
+    /** The result of a command, such as `size`. */
+    async command(name, design, options) {
+      const file = fileOf(design);
+      const files = { run: [[file]], report: [[file]], compare: [file, undefined] }[name] ?? [file];
       const common = { json: true, report: false, advice: false, jobs: 1, out: folder };
-      return JSON.parse(await stdoutOf(() => api[command](fileOf(design), { ...common, ...options })));
+      return JSON.parse(await stdoutOf(() => api[name](...files, { ...common, ...options })));
     },
     /** Counts in the event loops of both engines, which includes pilot runs, baselines and replays whatever the result reports. */
     async countEvents(work) {

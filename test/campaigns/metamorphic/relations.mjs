@@ -91,7 +91,7 @@ async function* answersOf({ build, oracle }, design) {
   while (lowest < RANGE_START_MAX && !(await build.load(set(design, { [threads]: `${lowest}` }))))
     lowest *= 2;
   const range = `${threads}=${lowest}..${128 * lowest}`;
-  const sized = await build.search('size', searched, { vary: [range], goal: 'smallest' });
+  const sized = await build.command('size', searched, { vary: [range], goal: 'smallest' });
   if (sized.answer) yield ['size', set(design, { [threads]: sized.answer.text })];
 
   // The range is narrow, because the cost of a run grows with the load.
@@ -99,7 +99,7 @@ async function* answersOf({ build, oracle }, design) {
   const path = `clients.${name}.arrivals`;
   const rate = (factor) => `${Number((factor * arrivals.rate).toPrecision(2))}/s`;
   const vary = `${path}=${arrivals.kind}(${rate(0.5)}..${rate(3)})`;
-  const limited = await build.search('limit', searched, { vary, goal: 'largest', precision: 0.2 });
+  const limited = await build.command('limit', searched, { vary, goal: 'largest', precision: 0.2 });
   if (limited.answer) yield ['limit', set(design, { [path]: limited.answer.text })];
 
   const busier = { [path]: `${arrivals.kind}(${rate(3)})` };

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { createEvaluator } from '../../../src/experiment/evaluate/evaluator.js';
 import { observationOf } from '../../../src/experiment/explain/interventions/observation.js';
 import { scorerOf } from '../../../src/experiment/explain/interventions/score.js';
-import { modelWarnings } from '../../../src/experiment/explain/warnings.js';
+import { modelWarnings } from '../../../src/experiment/run/model-warnings.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { evaluated } from '../../support/evaluated.js';
 import { models, type Settings } from '../../support/small-scenario.js';

@@ -208,8 +208,9 @@ function trialsOf(setup: Setup): Trials {
   const base = screen.base.observation;
   const { events, seeds } = base;
   const { runsMin, runsMax } = SEARCH_RUNS;
-  const work = ALLOWANCE.sample * CEILING.general * effortOf(clues.scenario);
-  const budget = Math.min(runsMax * seeds.length, Math.max(runsMin, work / events));
+  const effort = effortOf(clues.scenario);
+  const work = ALLOWANCE.sample * CEILING.general * effort;
+  const budget = Math.min(Math.max(1, effort) * runsMax * seeds.length, Math.max(runsMin, work / events));
   const expectations = checkedIn(clues.scenario, result);
   // A growing backlog leaves bounds undecided that it does not affect. Their metrics say nothing about a remedy.
   const missed = clues.failed.filter((i) => usedBy(expectations[i]!) > 1);

@@ -18,7 +18,7 @@ import type { Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';
 import { isProvisional } from '../size/decide.js';
 import type { EvidenceOptions } from '../size/evidence.js';
-import { evidenceFor } from '../size/evidence.js';
+import { evidenceFor, sampleWorkOf } from '../size/evidence.js';
 import {
   assumedAround,
   decidingBound,
@@ -72,6 +72,7 @@ export async function findCheapest(
   const hasStatedRuns = request.runs !== undefined;
   const evaluation = { seeds, confidence, hasStatedRuns, isCostApart: true, run, decide };
   const loadsOf = (scenario: Scenario) => theoryOf(scenario, base.models, []).loads;
+  let work = 0;
   const testLosses: TestLosses = async (design, more, isFinal) => {
     const value = { number: designs.indexOf(design), tried: trials.length };
     const all: DesignTrial[] = [];
@@ -83,8 +84,9 @@ export async function findCheapest(
           ...settingsOf(axes, designs[index]!.at),
           ...more,
         ]).scenario;
-      const tried = await testedUntil(isFinal, value, { ...evaluation, scenarioAt, loadsOf });
+      const tried = await testedUntil(isFinal, value, { ...evaluation, scenarioAt, loadsOf }, work);
       if (tried === undefined) return undefined;
+      work += sampleWorkOf(tried) + (tried.followUpWork ?? 0);
       const surcharge = plan?.surchargeOf([...settingsOf(axes, design.at), ...more], tried.evaluation) ?? 0;
       all.push(trialOf(design, tried, loss, surcharge));
       if (tried.evaluation.verdict === 'fail') break;
@@ -133,13 +135,10 @@ async function testedUntil(
   isFinal: (measured: TestedValue) => boolean,
   position: Position,
   options: EvidenceOptions,
+  work: number,
 ) {
-  for await (const each of evidenceFor(position, DESIGN_WORTH, options, {
-    isMisled: false,
-    isCostly: false,
-    runsToHold: 0,
-    work: 0,
-  })) {
+  const state = { isMisled: false, isCostly: false, runsToHold: 0, work };
+  for await (const each of evidenceFor(position, DESIGN_WORTH, options, state)) {
     const lacksTime =
       each.evaluation.verdict === 'inconclusive' && each.probe.runs >= SEEDS.min && isProvisional(each);
     if (each.probe.isFinal || ((each.probe.side || lacksTime) && !isFinal(each))) return each;

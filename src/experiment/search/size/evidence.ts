@@ -2,8 +2,9 @@
 
 import { isCloseCall } from '../../../analysis/results/reason-kinds.js';
 import type { ByEffort } from '../../../analysis/stats/crossing/fit.js';
+import { sumOf } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { ALLOWANCE, budgetOf, ceilingOf, FLOOR, RUN_OVERHEAD, SEEDS } from '../../evaluate/budget.js';
+import { ALLOWANCE, budgetOf, ceilingOf, FLOOR, RUN_OVERHEAD, SEEDS, workOf } from '../../evaluate/budget.js';
 import type { StatedQueue } from '../../evaluate/steadiness/station.js';
 import { needsPilots } from '../../run/warm-up.js';
 import { hasOpenTimes } from '../../verdict/horizon.js';
@@ -47,6 +48,9 @@ const COSTLY_WORK = 80_000;
 /** A run that misses a bound by less is completed, because its metrics help to choose the next value. */
 const HOPELESS = { factor: 20, misses: 0 };
 
+export const sampleWorkOf = ({ evaluation: { trial } }: TestedValue): number =>
+  sumOf(trial.evaluator.runs, (run) => workOf(trial.scenario, run));
+
 export const isCostly = (trial: Trial): boolean => costOf(trial) >= COSTLY_WORK;
 
 /**
@@ -65,7 +69,9 @@ export async function* evidenceFor(
   const { number } = position;
   const stated = options.scenarioAt(number);
   const { isMisled } = state;
-  const work = ALLOWANCE.close * Math.min(worth, WORTH_MAX) * ceilingOf(stated);
+  const left = () => budgetOf('search', stated) - state.work;
+  const shareOf = (part: number) => Math.min(part * ceilingOf(stated), ALLOWANCE.sample * left());
+  const work = shareOf(ALLOWANCE.close * Math.min(worth, WORTH_MAX));
   const earlier = new Map<number, number>();
   const testedOf = (
     evaluation: SizeEvaluation,
@@ -95,7 +101,7 @@ export async function* evidenceFor(
         : Math.min(seeds.length, Math.max(usual, Math.floor(budget / (costOf(trial) + RUN_OVERHEAD))));
     // Another value would have too few operations as well, so only a close one is left at its budget.
     const isClose = verdict !== 'inconclusive' || reasons.some(isCloseCall);
-    const most = within(isClose ? work : ALLOWANCE.sample * ceilingOf(stated));
+    const most = within(isClose ? work : shareOf(ALLOWANCE.sample));
     const isDecided = needed <= runs || runs >= most || !isComplete(trial);
     const tested = testedOf(evaluation, isDecided, { usual, most: within(work) });
     const isLast = isDecided && (verdict !== 'pass' || runs >= usual);
@@ -103,7 +109,7 @@ export async function* evidenceFor(
       (runs < SEEDS.min && (isMisled || !isCostly(trial))) ||
       (runs < state.runsToHold && tested.probe.excess < 0);
     const limits = {
-      budget: budgetOf('search', stated) - state.work + runs * costOf(trial),
+      budget: left() + runs * costOf(trial),
       sampleWork: isClose && verdict !== 'pass' ? work : undefined,
     };
     if (isMisled && runs <= SEEDS.min && (isLast || !isEarly) && isProvisional(tested)) {

@@ -11,11 +11,11 @@ import {
 } from '../../../analysis/stats/crossing.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { requestsOf } from '../../../sim/pods/resources.js';
-import { ALLOWANCE, ceilingOf, workOf } from '../../evaluate/budget.js';
+import { ALLOWANCE, ceilingOf } from '../../evaluate/budget.js';
 import { costOf } from '../../verdict/trials.js';
 import { areOpposed } from './conflict.js';
 import type { EvidenceOptions } from './evidence.js';
-import { evidenceFor, isCostly } from './evidence.js';
+import { evidenceFor, isCostly, sampleWorkOf } from './evidence.js';
 import { type Describe, outcomeOf, type SizingOutcome, type TestedValue } from './outcome.js';
 
 export interface SizingOptions extends EvidenceOptions, Pick<Problem, 'range' | 'goal' | 'goalByDefault'> {
@@ -106,9 +106,6 @@ function spentOn(tried: readonly TestedValue[]): number {
     Math.max(ALLOWANCE.sample * ceilingOf(first.scenario), RUNS_MIN * costOf(first))
   );
 }
-
-const sampleWorkOf = ({ evaluation: { trial } }: TestedValue): number =>
-  sumOf(trial.evaluator.runs, (run) => workOf(trial.scenario, run));
 
 function probeOf(
   tested: TestedValue,

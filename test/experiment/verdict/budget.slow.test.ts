@@ -1,0 +1,50 @@
+/** Each command stays within its budget, although its bound is too close to the truth for any sample to decide it. */
+
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { BUDGET, CEILING } from '../../../src/experiment/evaluate/budget.js';
+import { openBuild, ROOT } from '../../campaigns/metamorphic/build.mjs';
+
+const folder = mkdtempSync(join(tmpdir(), 'foretell-budget-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+const build = await openBuild(ROOT, folder);
+
+const EFFORT = 0.01;
+
+/** In M/M/1 at half its capacity, the mean response time is twice the service time. */
+const designOf = (bound: string, effort = EFFORT) =>
+  parse(`
+effort: ${effort}
+duration: 100s
+warmUp: 2s
+nodes:
+  api: { model: service, price: { core: $1/h }, params: { cores: 1, operations: [ compute exponential(10ms) ] } }
+clients:
+  users: { target: api, arrivals: poisson(50/s) }
+network: { latency: 0ms }
+expect: [ mean(users) < ${bound} ]`);
+
+const RATE = 'clients.users.arrivals';
+
+test.each([
+  ['run', 1 + BUDGET.remedies, '20ms', {}],
+  ['run', 1 + BUDGET.remedies, '10ms', { advice: true }],
+  ['run', 1 + BUDGET.remedies, '20ms', { sensitivity: true }],
+  ['compare', 2, '20ms', { set: ['nodes.api.params.threads=1000'] }],
+  ['sweep', BUDGET.sweep, '20ms', { set: ['nodes.api.params.threads=100,200,300,400,500,600'] }],
+  ['size', BUDGET.search, '20ms', { vary: ['nodes.api.params.cores=1..4'] }],
+  ['size', BUDGET.search, '20ms', { vary: ['nodes.api.params.cores=1..3', 'nodes.api.count=1..3'] }],
+  ['limit', BUDGET.search, '20ms', { vary: `${RATE}=poisson(10/s..90/s)` }],
+  ['report', 1 + BUDGET.remedies + BUDGET.search + BUDGET.failureModes, '20ms', {}],
+])('%s keeps to %i ceilings with a bound of %s and %j', async (command, ceilings, bound, options) => {
+  const { events } = await build.countEvents(() => build.command(command, designOf(bound), options));
+  expect(events).toBeLessThan(ceilings * EFFORT * CEILING.compiled);
+});
+
+test('negative control: with more effort, a verdict exceeds that ceiling', async () => {
+  const { events } = await build.countEvents(() => build.command('run', designOf('20ms', 4 * EFFORT), {}));
+  expect(events).toBeGreaterThan(EFFORT * CEILING.compiled);
+});
