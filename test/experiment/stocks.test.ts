@@ -83,6 +83,12 @@ describe('a drift', () => {
   });
 });
 
+test('a period ends worse if failures rise late, but not if they fall or stay', () => {
+  const endsWorse = (share: number) =>
+    tracked((second) => (second < 25 ? 0.1 : share), { kind: 'failures', grain: 0 }).endsWorse();
+  expect([0.3, 0.1, 0].map(endsWorse)).toEqual([true, false, false]);
+});
+
 describe('the stocks of a run', () => {
   const stocksAt = (rate: number, station: string) => {
     const scenario = scenarioOf({

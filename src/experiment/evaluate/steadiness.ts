@@ -114,7 +114,7 @@ export const ANY_LENGTH: SteadinessTracker = {
     examined: () => [],
     drifts: () => [],
     transient: () => 0,
-    endsSoon: () => false,
+    endsWorse: () => false,
     isSaturated: () => false,
   },
   spans: () => ANY_SPAN,

@@ -3,7 +3,7 @@
 import { windowStep } from '../../analysis/metrics/windows.js';
 import type { Stock } from '../../analysis/record/stocks.js';
 import { SATURATED } from '../../analysis/results/subject.js';
-import { BATCHES, driftOf, RISE_MIN, transientOf } from '../../analysis/stats/drift.js';
+import { BATCHES, driftOf, RISE_MIN, shiftOf, transientOf } from '../../analysis/stats/drift.js';
 import { mean } from '../../analysis/stats/interval.js';
 import { put, sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
@@ -82,18 +82,18 @@ export function trackStocks(scenario: Scenario) {
     /** The time after which all stocks, or those that count, have reached their usual levels. */
     transient: (counts = (_: Stock) => true): Duration =>
       step * Math.max(0, ...all().map((each) => (counts(each) && !isCreeping(each) ? settlingOf(each) : 0))),
-    /** Whether the runs end too soon after a change to show a drift. */
-    endsSoon: (): boolean => windows - first() < BATCHES.few,
+    /** Whether the measured period ends in a worse state than it had on average, or right after a change. */
+    endsWorse: (): boolean =>
+      windows - first() < BATCHES.few ||
+      all().some((stock) => {
+        const measured = stock.levels.slice(Math.ceil(warmUp / step));
+        const last = measured.slice(-Math.min(windows - first(), Math.ceil(measured.length / 3)));
+        return longestCycle(scenario) === 0 && shiftOf(measured, last, stock.grain) < 0 && !isCreeping(stock);
+      }),
     /** Whether a resource is saturated while work waits in an unlimited queue. A slight overload then hides in the noise. */
-    isSaturated(): boolean {
-      const levels = all().map((stock) => ({ ...stock, level: mean(examined(stock)) }));
-      return (
-        levels.some(({ kind, level, limit }) => kind === 'use' && level >= SATURATED * limit) &&
-        levels.some(
-          ({ kind, level, limit, grain }) => kind === 'queue' && limit === Infinity && level > grain,
-        )
-      );
-    },
+    isSaturated: (): boolean =>
+      all().some((stock) => stock.kind === 'use' && mean(examined(stock)) >= SATURATED * stock.limit) &&
+      all().some((stock) => stock.kind === 'queue' && stock.limit === Infinity && mean(examined(stock)) > 0),
   };
 }
 

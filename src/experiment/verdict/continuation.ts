@@ -29,7 +29,7 @@ import { changesOf, endOf, hasLastingLoad, longestCycle } from '../run/course.js
 import { continuing } from '../run/earlier.js';
 import { dueAt, schedulesAfter, slowestWorkOf, timersOf } from '../run/milestones.js';
 import { unfinishedPlans } from '../run/plans.js';
-import { schedulesOf } from '../run/schedules.js';
+import { coverageOf, schedulesOf } from '../run/schedules.js';
 import { type Findings, firmReasonsOf, missedIn, type Probe, withFacts } from './findings.js';
 import { repeated, sample } from './sample.js';
 import {
@@ -125,25 +125,29 @@ function needsAfter(measured: Trial, last: Trial, pending: readonly Reason[], re
     duration < GROWTH * scenario.duration ? Math.ceil((GROWTH * scenario.duration) / duration) : GROWTH;
   const longer = aligned(duration * Math.max(2, Math.min(factor, Math.floor(reach / duration))));
   if (!hasLastingLoad(scenario)) return last === measured ? [{ end: longer }] : [];
+  const next = aligned(duration + length);
   const filledAt = roundUp(Math.ceil(Math.min(...driftsOf(last).map(({ reachedAt }) => reachedAt))));
+  const mayBeOverloaded =
+    !hasBacklog(last) &&
+    longer <= durationFor(FLOOR.work, last) &&
+    last.evaluator.steadiness.stocks.isSaturated();
   const unsettled = [
-    ...(isUnsettled(measured, last) ? [longer > reach && filledAt < reach ? around(filledAt) : longer] : []),
-    ...pending.map((each) => around(dueAt(each)!)),
+    ...(mayBeOverloaded ? [longer] : []),
+    ...(isDrifting(measured, last) ? [longer > reach && filledAt < reach ? around(filledAt) : longer] : []),
+    ...(last === measured && isUnusual(measured) ? [next] : []),
+    // Some processes state the duration that they need, and the others the time of their effect.
+    ...pending.map((each) => ('needs_s' in each ? Math.max(dueAt(each)!, next) : around(dueAt(each)!))),
   ].map((end) => ({ end }));
   if (scenario.expect.length === 0) return unsettled;
   // Rare slow work causes episodes, which runs that are short against it never see.
   const long = GROWTH * slowestWorkOf(scenario);
   const isShort = length < long && duration < FLOOR.seeds * long && scenario.expect.some(isStatistical);
-  const mayBeOverloaded =
-    !hasBacklog(last) &&
-    longer <= durationFor(FLOOR.work, last) &&
-    last.evaluator.steadiness.stocks.isSaturated();
   const precautions: Need[] = [
-    ...(isShort || mayBeOverloaded ? [{ end: longer }] : []),
+    ...(isShort ? [{ end: longer }] : []),
     // Any stage of a plan may do harm, so no period is skipped.
     ...unfinishedPlans(scenario, last.evaluator.runs).map(
       ({ name, group }): Need => ({
-        end: aligned(duration + length),
+        end: next,
         subject: { kind: 'plan', name: `${name} of ${group}` },
       }),
     ),
@@ -172,17 +176,24 @@ const hasBacklog = ({ evaluator: { steadiness } }: Trial): boolean =>
 const isFar = ({ reachedAt }: Drift, { scenario }: Trial): boolean =>
   reachedAt < Infinity && reachedAt > scenario.duration + DAY;
 
-/** Whether a stock drifts and it is not yet known where that leads, or whether the test for drift cannot tell. */
-function isUnsettled({ scenario }: Trial, last: Trial): boolean {
-  const { stocks, exempt } = last.evaluator.steadiness;
+/** Whether a stock drifts, and it is not yet known where that leads. */
+function isDrifting({ scenario }: Trial, last: Trial): boolean {
   // After a fault or a resize, a failover or more nodes may yet end an overload.
   const isPlain = hasBacklog(last) && scenario.faults.length === 0 && !mayResize(scenario);
-  if (last.scenario.duration < (isPlain ? GROWTH : PERSISTENCE) * scenario.duration)
-    return driftsOf(last).length > 0 || (scenario.expect.some(isStatistical) && stocks.endsSoon());
-  return driftsOf(last).some(
-    (drift) =>
-      !(drift.kind === 'queue' && exempt.length > 0) &&
-      !(drift.reachedAt === Infinity ? isGrowing(last) : isFar(drift, last)),
+  const isKnown = (drift: Drift) =>
+    last.scenario.duration >= (isPlain ? GROWTH : PERSISTENCE) * scenario.duration &&
+    ((drift.kind === 'queue' && last.evaluator.steadiness.exempt.length > 0) ||
+      (drift.reachedAt === Infinity ? isGrowing(last) : isFar(drift, last)));
+  return !driftsOf(last).every(isKnown);
+}
+
+/** Whether later periods will differ from the measured one, because it ends in a worse state or has only a part of a schedule. */
+function isUnusual({ scenario, evaluator }: Trial): boolean {
+  const { warmUp: from, duration: to, expect } = scenario;
+  const repeating = schedulesOf(scenario).filter(({ period }) => period <= to - from);
+  return (
+    expect.some(isStatistical) &&
+    (evaluator.steadiness.stocks.endsWorse() || coverageOf(repeating, { from, to }).least < 1)
   );
 }
 
