@@ -129,7 +129,7 @@ function needsAfter(measured: Trial, last: Trial, pending: readonly Reason[], re
   const filledAt = roundUp(Math.ceil(Math.min(...driftsOf(last).map(({ reachedAt }) => reachedAt))));
   const mayBeOverloaded =
     !hasBacklog(last) &&
-    longer <= durationFor(FLOOR.work, last) &&
+    longer <= Math.min(DAY, durationFor(FLOOR.work, last)) &&
     last.evaluator.steadiness.stocks.isSaturated();
   const unsettled = [
     ...(mayBeOverloaded ? [longer] : []),
