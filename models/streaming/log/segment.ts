@@ -41,27 +41,37 @@ export class Segment {
     this.#packed = { numbers, bodies };
   }
 
+  get isPacked(): boolean {
+    return this.#packed !== undefined;
+  }
+
+  /** Makes a copy of one record. The segment must still be packed. */
+  recordAt(offset: number): LogRecord {
+    const { numbers, bodies } = this.#packed!;
+    const i = offset - this.offset;
+    const at = FIELDS * i;
+    return {
+      id: numbers[at + 1]!,
+      key: bodies[2 * i]!,
+      value: bodies[2 * i + 1]!,
+      timestamp: numbers[at + 2]!,
+      producer: numbers[at + 3]! | 0,
+      send: numbers[at + 4]!,
+    };
+  }
+
   /** Every call returns the same objects, so that the replicas go on sharing them. */
   unpack(): readonly Batch[] {
     if (this.#packed === undefined) return this.#batches;
-    const { numbers, bodies } = this.#packed;
-    this.#packed = undefined;
-    let records: LogRecord[] = [];
-    for (let i = 0, at = 0; at < numbers.length; i++, at += FIELDS) {
-      const record = {
-        id: numbers[at + 1]!,
-        key: bodies[2 * i]!,
-        value: bodies[2 * i + 1]!,
-        timestamp: numbers[at + 2]!,
-        producer: numbers[at + 3]! | 0,
-        send: numbers[at + 4]!,
-      };
-      if (numbers[at] === 0) records.push(record);
-      else {
-        records = [record];
-        this.#batches.push({ offset: this.offset + i, epoch: this.epoch, records });
-      }
+    const { numbers } = this.#packed;
+    for (let offset = this.offset, end = offset; offset < this.end; offset = end) {
+      do end++;
+      while (numbers[FIELDS * (end - this.offset)] === 0);
+      const records = new Array<LogRecord>(end - offset);
+      for (let i = offset; i < end; i++) records[i - offset] = this.recordAt(i);
+      this.#batches.push({ offset, epoch: this.epoch, records });
     }
+    this.#packed = undefined;
     return this.#batches;
   }
 }

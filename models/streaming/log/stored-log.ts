@@ -31,7 +31,9 @@ export class StoredLog {
   }
 
   recordAt(offset: number): LogRecord | undefined {
-    const batch = this.batchAt(this.indexOf(offset));
+    const part = this.batches[this.partOf(offset)];
+    if (part instanceof Segment && part.isPacked && offset >= part.offset) return part.recordAt(offset);
+    const batch = part instanceof Segment ? this.batchAt(this.indexOf(offset)) : part;
     return batch?.records[offset - batch.offset];
   }
 
@@ -111,6 +113,13 @@ export class StoredLog {
 
   /** The index of the first batch that ends after `offset`. Its segment is unpacked. */
   private indexOf(offset: number): number {
+    const index = this.partOf(offset);
+    const part = this.batches[index];
+    return part === this.batchAt(index) ? index : this.partOf(offset);
+  }
+
+  /** The index of the first batch or segment that ends after `offset`. */
+  private partOf(offset: number): number {
     let high = this.batches.length;
     // Each batch has a record, and most readers are close to the end.
     let low = Math.max(0, high - Math.max(0, this.end - offset));
@@ -119,7 +128,6 @@ export class StoredLog {
       if (endOfPart(this.batches[middle]!) > offset) high = middle;
       else low = middle + 1;
     }
-    const part = this.batches[low];
-    return part === this.batchAt(low) ? low : this.indexOf(offset);
+    return low;
   }
 }
