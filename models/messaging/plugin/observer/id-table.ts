@@ -9,7 +9,7 @@ export class IdTable<Value> {
    */
   constructor(
     readonly values = objectList<Value>(),
-    private readonly ids = [Number.NaN].slice(1),
+    private ids = new Float64Array(8),
     private slots = new Int32Array(16),
   ) {}
 
@@ -25,19 +25,22 @@ export class IdTable<Value> {
   /** The index of an id in `values`. A new id is added, and the caller must give it a value. */
   placeOf(id: number): number {
     const { ids } = this;
+    const count = this.values.length;
     // The newest id is often needed again.
-    if (ids.length > 0 && ids[ids.length - 1] === id) return ids.length - 1;
+    if (count > 0 && ids[count - 1] === id) return count - 1;
     const slot = this.slotOf(id);
     const mask = this.slots.length - 1;
     if (this.slots[slot] !== 0) return (this.slots[slot]! & mask) - 1;
-    this.slots[slot] = (hashOf(id) & ~mask) | ids.push(id);
-    this.values.push(undefined as Value);
-    if (2 * ids.length > this.slots.length) this.grow();
-    return ids.length - 1;
+    ids[count] = id;
+    this.slots[slot] = (hashOf(id) & ~mask) | this.values.push(undefined as Value);
+    if (count + 1 === ids.length) this.grow();
+    return count;
   }
 
   private grow(): void {
     const { ids } = this;
+    this.ids = new Float64Array(2 * ids.length);
+    this.ids.set(ids);
     this.slots = new Int32Array(2 * this.slots.length);
     const mask = this.slots.length - 1;
     for (let i = 0; i < ids.length; i++)
