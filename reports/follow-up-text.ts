@@ -40,7 +40,7 @@ export function lateFailureText({ heldUntil_s, moved, shortened }: FollowUp = {}
   if (!heldUntil_s) return undefined;
   if (shortened)
     return `the expectations hold until the scheduled work runs: ${shortened.names.join(', ')}. To reach it, these runs shorten its period to ${timeText(shortened.period_s)}`;
-  return `the expectations hold for ${timeText(heldUntil_s)}, and fail later. If later times do not matter, state a duration and continue: false`;
+  return `the expectations hold for ${timeText(heldUntil_s)} in one seed, and fail later. If later times do not matter, state a duration and continue: false`;
 }
 
 /** The same in a few words, for one of several variants. */

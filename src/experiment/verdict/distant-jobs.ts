@@ -13,7 +13,7 @@ import { isStatistical } from '../../scenario/expectations/bounded.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { withShortened, withTimes } from '../../scenario/timing.js';
 import { GROWTH, LEAD, SEEDS } from '../evaluate/budget.js';
-import { isAwaited, outcomeOfPeriod } from '../evaluate/reasons.js';
+import { outcomeOfPeriod } from '../evaluate/reasons.js';
 import { continuing } from '../run/earlier.js';
 import { schedulesAfter, slowestWorkOf } from '../run/milestones.js';
 import { pathOf } from '../run/schedules.js';
@@ -35,27 +35,22 @@ import {
   trialOf,
 } from './trials.js';
 
-/** The scheduled work that the continued run has not reached, or that an expectation waits for. */
-function jobsOf({ scenario, evaluator }: Trial, continuedTo_s = 0) {
-  const reached = evaluator.expectations().some(isAwaited) ? 0 : continuedTo_s * SECOND;
-  return schedulesAfter(Math.max(scenario.duration, reached), scenario);
-}
-
 export const distantJobs: Probe = {
-  applies: (measured) =>
-    measured.scenario.timing!.isContinued &&
-    measured.scenario.expect.length > 0 &&
-    jobsOf(measured).length > 0,
+  applies: ({ scenario }) =>
+    scenario.timing!.isContinued &&
+    scenario.expect.length > 0 &&
+    schedulesAfter(scenario.duration, scenario).length > 0,
   run: testDistantJobs,
 };
 
 /** Finds nothing if the budget ends before a test has decided. */
 function* testDistantJobs(found: Findings, inquiry: Inquiry): Procedure<Findings> {
-  const { measured, followUp } = found;
+  const { measured, followUp, results } = found;
   const { scenario, evaluator } = measured;
   const { models } = inquiry;
-  const unchecked = evaluator.expectations().flatMap((each) => (isAwaited(each) ? each.text : []));
-  const jobs = jobsOf(measured, followUp.continuedTo_s);
+  const unchecked = results.map(({ text }) => text);
+  const reached_s = followUp.continuedTo_s ?? scenario.duration / SECOND;
+  const jobs = schedulesAfter(unchecked.length > 0 ? scenario.duration : reached_s * SECOND, scenario);
   if (jobs.length === 0) return found;
   const paths = jobs.map((job) => pathOf(job, scenario));
   const names = jobs.map(({ group, operation }) => `${operation} of ${group}`);
@@ -81,8 +76,7 @@ function* testDistantJobs(found: Findings, inquiry: Inquiry): Procedure<Findings
       );
       const firm = yield* trialOf(continuing(trial, checking(variant, expect)), models, [seed]);
       const missed = yield* confirmedMiss(firm, inquiry);
-      const heldUntil_s = followUp.continuedTo_s ?? scenario.duration / SECOND;
-      if (missed) return missedIn(missed, test, { heldUntil_s });
+      if (missed) return missedIn(missed, test, { heldUntil_s: reached_s });
     } else if (hasEnded && isOver(trial, period)) {
       const expect = variant.expect.filter(({ text }) => unchecked.includes(text));
       if (expect.length === 0) return test;
@@ -90,7 +84,7 @@ function* testDistantJobs(found: Findings, inquiry: Inquiry): Procedure<Findings
       // An expectation about the schedule needs the end of the period.
       const all = continuing(trial, checking(withTimes(variant, { duration: 2 * period + lead }), expect));
       const sample = yield* trialOf(all, models, seedsOf(seed, SEEDS.max), { isScreening, workLeft });
-      return { ...test, results: sample.evaluator.expectations() };
+      return { ...test, results: [...sample.evaluator.expectations(), ...results] };
     }
   }
   return found;

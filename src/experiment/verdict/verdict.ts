@@ -13,7 +13,7 @@ import type { Setting } from '../../scenario/settings.js';
 import { earlierRun, timeSettings } from '../../scenario/timing.js';
 import { ceilingOf, FLOOR, workOf } from '../evaluate/budget.js';
 import { operationsOf } from '../evaluate/evaluator.js';
-import { guardReasons, isFailure, type Outcome, verdictOfReason } from '../evaluate/reasons.js';
+import { guardReasons, isAwaited, isFailure, type Outcome, verdictOfReason } from '../evaluate/reasons.js';
 import { laterPeriods } from './continuation.js';
 import { distantJobs } from './distant-jobs.js';
 import { type Findings, firmReasonsOf, withFacts } from './findings.js';
@@ -89,11 +89,12 @@ function* examine(first: Trial, inquiry: Inquiry): Procedure<Conclusion> {
   const isBelowFloor = ({ evaluator: { runs, floor } }: Trial) => !inquiry.isScreening && runs.length < floor;
   const hasFailed = (found: Findings) => firmReasonsOf(found, inquiry).some(isFailure);
   const sampled = yield* sample(first, inquiry, first.scenario.timing!.isContinued);
-  let found: Findings = { measured: sampled, followUp: {}, results: [] };
+  const probes = PROBES.filter(({ applies }) => applies(sampled));
+  const results = sampled.evaluator.expectations().filter(isAwaited);
+  let found: Findings = { measured: sampled, followUp: {}, results };
   if (hasFailed(found) || !isComplete(sampled))
-    return ofPeriod(sampled, inquiry, isBelowFloor(sampled) || PROBES.some((each) => each.applies(sampled)));
-  for (const { applies, run } of PROBES)
-    if (!found.end && !hasFailed(found) && applies(found.measured)) found = yield* run(found, inquiry);
+    return ofPeriod(sampled, inquiry, isBelowFloor(sampled) || probes.length > 0);
+  for (const { run } of probes) if (!found.end && !hasFailed(found)) found = yield* run(found, inquiry);
 
   const { measured, end = { shown: measured, reasons: firmReasonsOf(found, inquiry) } } = found;
   const { runs, merged } = measured.evaluator;
