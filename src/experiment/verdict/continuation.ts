@@ -131,10 +131,14 @@ function needsAfter(measured: Trial, last: Trial, pending: readonly Reason[], re
     !hasBacklog(last) &&
     longer <= Math.min(DAY, durationFor(FLOOR.work, last)) &&
     last.evaluator.steadiness.stocks.isSaturated();
+  const drifts = isDrifting(measured, last);
   const unsettled = [
     ...(mayBeOverloaded ? [longer] : []),
-    ...(isDrifting(measured, last) ? [longer > reach && filledAt < reach ? around(filledAt) : longer] : []),
-    ...(last === measured && isUnusual(measured) ? [next] : []),
+    ...(drifts ? [longer > reach && filledAt < reach ? around(filledAt) : longer] : []),
+    // The effect of a change may be over before the end of a longer run.
+    ...(last === measured && (!drifts || changesOf(scenario).length > 0) && isUnusual(measured)
+      ? [next]
+      : []),
     // Some processes state the duration that they need, and the others the time of their effect.
     ...pending.map((each) => ('needs_s' in each ? Math.max(dueAt(each)!, next) : around(dueAt(each)!))),
   ].map((end) => ({ end }));
