@@ -10,6 +10,7 @@ import { anySlow } from '../../../models/partitioning/secondary-index.js';
 import { newTablet, tabletOf } from '../../../models/partitioning/tablets/types.js';
 import { tablets } from '../../../models/partitioning/tablets.js';
 import { measureAffected, oddsOf, type TenantStats } from '../../../models/partitioning/tenants/harm.js';
+import { sampleMean } from '../../../src/analysis/metrics/sample.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import { evaluated } from '../../support/evaluated.js';
 import { models, type Settings, scenarioOf } from '../../support/small-scenario.js';
@@ -115,7 +116,7 @@ describe('a secondary index', () => {
       // Each run is compared with the theory for its own shards.
       for (const { measures: own } of records) {
         const { theory } = own.find(({ name }) => name === 'slow queries')!;
-        const p = mean(own.find(({ name }) => name === 'slow responses of individual shards')!.values);
+        const p = sampleMean(own.find(({ name }) => name === 'slow responses of individual shards')!);
         expect(theory).toBeCloseTo(anySlow(p, shards), 12);
       }
     },
