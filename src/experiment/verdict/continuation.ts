@@ -127,10 +127,11 @@ function needsAfter(measured: Trial, last: Trial, pending: readonly Reason[], re
   if (!hasLastingLoad(scenario)) return last === measured ? [{ end: longer }] : [];
   const next = aligned(duration + length);
   const filledAt = roundUp(Math.ceil(Math.min(...driftsOf(last).map(({ reachedAt }) => reachedAt))));
+  // One short run may dip below saturation by chance, so the mean of the measured runs counts too.
   const mayBeOverloaded =
     !hasBacklog(last) &&
     longer <= Math.min(DAY, durationFor(FLOOR.work, last)) &&
-    last.evaluator.steadiness.stocks.isSaturated();
+    [measured, last].some(({ evaluator }) => evaluator.steadiness.stocks.isSaturated());
   const drifts = isDrifting(measured, last);
   const unsettled = [
     ...(mayBeOverloaded ? [longer] : []),
