@@ -36,8 +36,8 @@ export const PROGRAM_WEIGHT = 100;
 /** Setting up and summarising a run costs about this many events, however short it is. */
 export const RUN_OVERHEAD = 20_000;
 
-/** The shortest measured time, and that of closed-loop clients, which state no rate. */
-export const LENGTH = { min: 3 * SECOND, withoutRate: 10 * SECOND } as const;
+/** The shortest measured time, that of closed-loop clients, which state no rate, and the longest wait for a recovery. */
+export const LENGTH = { min: 3 * SECOND, withoutRate: 10 * SECOND, recoveryMax: 3600 * SECOND } as const;
 
 /** The share of a period that comes before its subject: the first guess of a warm-up, and the time before a timer. */
 export const LEAD = 0.1;

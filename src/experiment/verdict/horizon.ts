@@ -357,8 +357,9 @@ function* untilRecovered(stated: Scenario, models: Models): Procedure<Scenario> 
 
 /** Whether the system will stay as it is, or only get worse. While a disturbance lasts, every timer first gets the time to act. */
 function cannotRecover(earlier: Trial | undefined, trial: Trial, waited: Duration, models: Models): boolean {
-  const { scenario } = trial;
+  const { scenario, evaluator } = trial;
   const { faults, timing } = scenario;
+  if (waited > LENGTH.recoveryMax) return unfinishedPlans(scenario, evaluator.runs).length === 0;
   if (isImproving(trial)) return false;
   if (faults.length === 0 && earlier && staysOverloaded(earlier, trial)) return true;
   const hasEnded =
