@@ -11,17 +11,18 @@ import type { Log, Replica } from './types.js';
 interface Promises {
   epoch: number;
   start: number;
-  all: number[];
+  readonly all: number[];
 }
 
 /** The index of the acknowledgement after the one at `index`. */
 const nextAfter = (all: readonly number[], index: number): number => index + 2 * (1 + all[index + 1]!);
 
-/** The acknowledgements from the first one with a record at or after `start`. A copy gives up the capacity of a backlog. */
-function keptFrom(all: readonly number[], start: number): number[] {
+/** Forgets the acknowledgements before the first one with a record at or after `start`. */
+function forgetBelow({ all }: Promises, start: number): void {
   for (let index = 0; index < all.length; index = nextAfter(all, index))
-    for (let i = index + 2; i < nextAfter(all, index); i += 2) if (all[i]! >= start) return all.slice(index);
-  return [];
+    for (let i = index + 2; i < nextAfter(all, index); i += 2)
+      if (all[i]! >= start) return void all.splice(0, index);
+  all.length = 0;
 }
 
 export function monitor(group: MonitoredGroup<Log>): Monitor<Log> {
@@ -57,8 +58,8 @@ export function monitor(group: MonitoredGroup<Log>): Monitor<Log> {
       for (const { partition, offsets, requests } of acknowledged) {
         if (!promised.has(partition)) promised.set(partition, { epoch: partition.epoch, start: 0, all: [] });
         const promises = promised.get(partition)!;
-        if (promises.start !== partition.start) promises.all = keptFrom(promises.all, partition.start);
         const { all } = promises;
+        if (promises.start !== partition.start) forgetBelow(promises, partition.start);
         promises.start = partition.start;
         const index = all.length;
         all.push(now, offsets.length);

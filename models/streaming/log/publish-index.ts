@@ -10,8 +10,8 @@ export type PublishId = number;
 
 export class PublishIndex {
   private highest = -Infinity;
-  private ids: PublishId[] = [];
-  private offsets: number[] = [];
+  private readonly ids: PublishId[] = [];
+  private readonly offsets: number[] = [];
   /** The publishes that came after one with a higher id. */
   private readonly overtaken = new Map<PublishId, number>();
 
@@ -38,7 +38,8 @@ export class PublishIndex {
   forgetBelow(start: number): void {
     const { offsets, overtaken } = this;
     const count = countHolding(offsets.length, (i) => offsets[i]! < start);
-    if (count > 0) [this.ids, this.offsets] = [this.ids.slice(count), offsets.slice(count)];
+    this.ids.splice(0, count);
+    offsets.splice(0, count);
     for (const [id, offset] of overtaken) {
       if (offset >= start) break;
       overtaken.delete(id);

@@ -70,9 +70,7 @@ export class StoredLog {
    */
   discard(offset: number): Batch[] {
     const kept = this.indexOf((this.batches[this.indexOf(offset)]?.offset ?? this.end) - 1);
-    const removed = this.batches.slice(0, kept);
-    // A copy gives up the capacity of a backlog.
-    if (kept > 0) this.batches = this.batches.slice(kept);
+    const removed = this.batches.splice(0, kept);
     this.start = this.batches[0]?.offset ?? this.start;
     return removed.flatMap((each) => (each instanceof Segment ? each.unpack() : each));
   }
