@@ -1,4 +1,4 @@
-/** Keeps consecutive batches of one epoch as numbers, which takes a quarter of their memory. A backlog may have millions of records. */
+/** Keeps consecutive batches of one epoch as numbers, which take less memory than objects. A backlog may have millions of records. */
 import type { Json } from '../../../src/model/index.js';
 import type { Batch, LogRecord } from '../protocol.js';
 

@@ -353,7 +353,7 @@ test('a lower bound moves with a fault only if it is about the time of that faul
   ]);
 });
 
-test('the table in the documentation has all the constants of the code', () => {
+test('the table in the documentation has the values of the code', () => {
   const page = readFileSync(new URL('../../../docs/explanation/verdicts.md', import.meta.url), 'utf8');
   const cells = page
     .split('## Constants')[1]!

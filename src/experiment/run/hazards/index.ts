@@ -1,7 +1,7 @@
 /**
  * What the simulator knows about particular kinds of system that a run does not show.
  *
- * A verdict asks only these questions, and knows nothing else about pods, sessions or any other mechanism.
+ * A verdict imports only this file from the folder, so it has no rules of its own for pods or sessions.
  */
 
 import type { ExpectationReason } from '../../../analysis/results/expectation-reason.js';
