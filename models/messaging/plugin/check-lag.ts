@@ -51,39 +51,35 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
   if (within !== undefined && since > endedAt) return tooShort(within, 0);
   const metFault = ({ from, to }: Wait) => faults.some((each) => each.from <= to && overAt(each) >= from);
   // A run may have millions of messages, so each pass creates their waits anew.
-  function* waits(): Iterable<Wait> {
+  const forEachWait = (visit: (wait: Wait) => void) => {
     for (const flow of flows)
-      for (const wait of waitsIn(flow, endedAt))
-        if (
-          wait.from <= endedAt &&
-          (wait.from >= warmUp || wait.to === Infinity) &&
-          !(outsideFaults && metFault(wait))
-        )
-          yield wait;
-  }
+      visitWaits(flow, endedAt, (wait) => {
+        const isInPeriod = wait.from <= endedAt && (wait.from >= warmUp || wait.to === Infinity);
+        if (isInPeriod && !(outsideFaults && metFault(wait))) visit(wait);
+      });
+  };
   const lagOf = ({ from, to }: Wait) => (to < since ? 0 : Math.min(to, endedAt) - from);
   const abandoned: Wait[] = [];
   let count = 0;
-  let longest: Wait | undefined;
-  for (const wait of waits()) {
+  let longest = undefined as Wait | undefined;
+  let open = 0;
+  forEachWait((wait) => {
     count++;
+    if (wait.to === Infinity) open++;
     if (longest === undefined || lagOf(wait) > lagOf(longest)) longest = wait;
     if (!(wait instanceof PackedWait) && wait.to >= since && wait.to < Infinity && isGivenUp(wait.message))
       abandoned.push(wait);
-  }
+  });
   const unfinished = abandoned.filter(
     ({ message }) => !options.unlessDropped || fateOf(message) === 'missing',
   );
   if (unfinished.length > 0) {
-    const acknowledged = [...waits()].filter(
-      ({ message, to }) => to >= since && fateOf(message) === 'acknowledged',
-    );
-    return neverAcknowledged(
-      unfinished,
-      greatest(acknowledged.map(lagOf), (lag) => lag),
-      count,
-      record,
-    );
+    let longestLag: Duration | undefined;
+    forEachWait((wait) => {
+      if (wait.to >= since && fateOf(wait.message) === 'acknowledged')
+        longestLag = Math.max(longestLag ?? -Infinity, lagOf(wait));
+    });
+    return neverAcknowledged(unfinished, longestLag, count, record);
   }
   if (longest === undefined)
     return nothingChecked('no confirmed message was in the queue during the checked period');
@@ -99,8 +95,10 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
   const isMet = value < limit || (inclusive && value === limit);
   const isLowerBound = !isMet && longest.to === Infinity;
   const observed = `longest lag ${isLowerBound ? 'at least ' : ''}${formatBeside(value, limit, formatDuration)}${whose}${when}${excused}`;
+  if (isMet && open === count)
+    return nothingChecked('every message was still in the queue at the end of the run');
   if (isMet)
-    return evaluateMet(evaluation('pass', observed, count, { value }), waits(), count, limit, record);
+    return evaluateMet(evaluation('pass', observed, count, { value }), forEachWait, open, limit, record);
   const reason = `${observed}: ${describeWait(longest)}`;
   const at = Math.max(since, longest.from + limit);
   return evaluation('fail', observed, count, {
@@ -120,8 +118,8 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
  */
 function evaluateMet(
   passed: Evaluation,
-  waits: Iterable<Wait>,
-  count: number,
+  forEachWait: (visit: (wait: Wait) => void) => void,
+  open: number,
   limit: Duration,
   { faults, endedAt }: DeliveryRecord,
 ): Evaluation {
@@ -130,17 +128,15 @@ function evaluateMet(
       faults.filter((each) => each.nodes.length > 0 && each.to >= endedAt),
       ({ from }) => from,
     )?.from ?? 0;
-  // The ages fill it from the start, and the lags from the end.
-  const times = new Float64Array(count);
-  let open = 0;
-  let closed = count;
-  for (const { from, to } of waits) {
-    if (to === Infinity) times[open++] = endedAt - from;
-    else if (to >= since) times[--closed] = to - from;
-  }
-  if (open === count) return nothingChecked('every message was still in the queue at the end of the run');
-  const ages = times.subarray(0, open).sort().reverse();
-  const lags = times.subarray(closed).sort().reverse();
+  if (open === 0) return passed;
+  const oldest = new Largest(open);
+  const slowest = new Largest(open);
+  forEachWait(({ from, to }) => {
+    if (to === Infinity) oldest.add(endedAt - from);
+    else if (to >= since) slowest.add(to - from);
+  });
+  const ages = oldest.descending();
+  const lags = slowest.descending();
   const longest = lags[0] ?? 0;
   const isGrowing = (age: Duration) => age - longest > (limit - longest) / 4;
   const overdue =
@@ -149,6 +145,29 @@ function evaluateMet(
   const waiting = `${formatCount(overdue, 'message')} had been waiting unusually long when the run ended`;
   const reason = `${waiting}. To see whether they finish in time, use --set duration=${Math.ceil((endedAt + limit) / SECOND)}s`;
   return { ...passed, verdict: 'inconclusive', reason, durationNeeded: endedAt + limit };
+}
+
+/** Keeps the largest of many numbers. */
+class Largest {
+  private readonly values: Float64Array;
+  private size = 0;
+  private threshold = -Infinity;
+
+  constructor(private readonly count: number) {
+    this.values = new Float64Array(2 * count);
+  }
+
+  add(value: number): void {
+    if (value <= this.threshold) return;
+    this.values[this.size++] = value;
+    if (this.size === this.values.length) this.threshold = this.descending().at(-1)!;
+  }
+
+  descending(): Float64Array {
+    const all = this.values.subarray(0, this.size).sort().reverse();
+    this.size = Math.min(this.size, this.count);
+    return all.subarray(0, this.size);
+  }
 }
 
 /** The wait of a message that is acknowledged or held. It does not keep the message in memory. */
@@ -166,24 +185,24 @@ class PackedWait implements Wait {
 }
 
 /**
- * Returns the waits, and then the confirmed messages that have disappeared. Those count as lost at the end of the run, unless a
+ * Visits the waits, and then the confirmed messages that have disappeared. Those count as lost at the end of the run, unless a
  * node that is down may hold them.
  */
-function* waitsIn(flow: Flow, endedAt: Instant): Iterable<Wait> {
+function visitWaits(flow: Flow, endedAt: Instant, visit: (wait: Wait) => void): void {
   const missing: Wait[] = [];
   for (let i = 0; i < countOf(flow); i++) {
     const plain = packedWaitAt(flow, i);
     if (plain !== undefined) {
-      yield new PackedWait(flow, i, plain.from, plain.to > endedAt ? Infinity : plain.to);
+      visit(new PackedWait(flow, i, plain.from, plain.to > endedAt ? Infinity : plain.to));
       continue;
     }
     const message = messageAt(flow, i);
-    for (const { from, to } of waitsOf([message])) yield { message, from, to: to > endedAt ? Infinity : to };
+    for (const { from, to } of waitsOf([message])) visit({ message, from, to: to > endedAt ? Infinity : to });
     const from = firstOk(message.publishes)?.sent.at;
     if (from !== undefined && message.dead === undefined && fateOf(message) === 'missing')
       missing.push({ message, from, to: flow.down === undefined ? endedAt : Infinity });
   }
-  yield* missing;
+  for (const wait of missing) visit(wait);
 }
 
 /**

@@ -33,6 +33,9 @@ export class Progress {
   private seen = 0;
   /** The publish times of the records that a handler has started but no handler has finished, by offset. */
   private readonly unfinished = new Map<number, Instant>();
+  /** The last such record stays out of the map, whose changes would be garbage in the old generation. */
+  private newest = -1;
+  private newestAt: Instant = -0;
   /** The fetch offset of each consumer that believes it owns the partition. */
   readonly positions = new Map<NodeId, number>();
   /** Maps record ids to offsets, for the unfinished records whose offsets may already be committed. */
@@ -113,7 +116,9 @@ export class Progress {
     if (offset < this.fresh) return;
     this.skipTo(offset, ctx);
     this.fresh++;
-    this.unfinished.set(offset, this.retried.get(id) ?? timestamp);
+    if (this.newest >= 0) this.unfinished.set(this.newest, this.newestAt);
+    this.newest = offset;
+    this.newestAt = this.retried.get(id) ?? timestamp;
   }
 
   occupied(duration: Duration): void {
@@ -131,9 +136,10 @@ export class Progress {
     if (this.atRisk.size > 0) this.atRisk.delete(id);
     if (this.resetPast.size > 0) this.resetPast.delete(id);
     this.sample();
-    const publishedAt = this.unfinished.get(offset);
+    const publishedAt = offset === this.newest ? this.newestAt : this.unfinished.get(offset);
     if (publishedAt === undefined) return;
-    this.unfinished.delete(offset);
+    if (offset === this.newest) this.newest = -1;
+    else this.unfinished.delete(offset);
     this.meter.completed();
     if (outcome === 'moved') this.retried.set(id, publishedAt);
     else {
@@ -164,6 +170,7 @@ export class Progress {
         this.messageAt(offset),
       );
     for (const [offset, publishedAt] of this.unfinished) note(offset, publishedAt);
+    if (this.newest >= 0) note(this.newest, this.newestAt);
     for (let offset = this.fresh; offset < view.highWatermark; offset++)
       if (!this.isHidden(offset))
         note(offset, offset < view.start ? undefined : view.recordAt(offset)?.timestamp);

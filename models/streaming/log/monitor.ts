@@ -1,6 +1,7 @@
 /** The invariants of a log, and the count of acknowledged records that it has lost. */
 import type { Instant, Monitor, MonitoredGroup, NodeId } from '../../../src/model/index.js';
 import type { Partition } from './partition.js';
+import { withoutFirst } from './publish-index.js';
 import type { StoredLog } from './stored-log.js';
 import type { Log, Replica } from './types.js';
 
@@ -11,17 +12,21 @@ import type { Log, Replica } from './types.js';
 interface Promises {
   epoch: number;
   start: number;
-  readonly all: number[];
+  all: number[];
 }
 
 /** The index of the acknowledgement after the one at `index`. */
 const nextAfter = (all: readonly number[], index: number): number => index + 2 * (1 + all[index + 1]!);
 
 /** Forgets the acknowledgements before the first one with a record at or after `start`. */
-function forgetBelow({ all }: Promises, start: number): void {
+function forgetBelow(promises: Promises, start: number): void {
+  const { all } = promises;
   for (let index = 0; index < all.length; index = nextAfter(all, index))
     for (let i = index + 2; i < nextAfter(all, index); i += 2)
-      if (all[i]! >= start) return void all.splice(0, index);
+      if (all[i]! >= start) {
+        promises.all = withoutFirst(all, index);
+        return;
+      }
   all.length = 0;
 }
 
@@ -58,8 +63,8 @@ export function monitor(group: MonitoredGroup<Log>): Monitor<Log> {
       for (const { partition, offsets, requests } of acknowledged) {
         if (!promised.has(partition)) promised.set(partition, { epoch: partition.epoch, start: 0, all: [] });
         const promises = promised.get(partition)!;
-        const { all } = promises;
         if (promises.start !== partition.start) forgetBelow(promises, partition.start);
+        const { all } = promises;
         promises.start = partition.start;
         const index = all.length;
         all.push(now, offsets.length);

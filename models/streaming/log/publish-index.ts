@@ -8,10 +8,20 @@ import { countHolding } from '../../../src/model/index.js';
 /** Identifies all attempts of one publish. */
 export type PublishId = number;
 
+/**
+ * Drops the first numbers of a list. A list never gives up its capacity, so one that loses most of its numbers is copied.
+ * Copying a draining backlog each time would be slow.
+ */
+export function withoutFirst(list: number[], count: number): number[] {
+  if (2 * count > list.length) return list.slice(count);
+  list.splice(0, count);
+  return list;
+}
+
 export class PublishIndex {
   private highest = -Infinity;
-  private readonly ids: PublishId[] = [];
-  private readonly offsets: number[] = [];
+  private ids: PublishId[] = [];
+  private offsets: number[] = [];
   /** The publishes that came after one with a higher id. */
   private readonly overtaken = new Map<PublishId, number>();
 
@@ -38,8 +48,8 @@ export class PublishIndex {
   forgetBelow(start: number): void {
     const { offsets, overtaken } = this;
     const count = countHolding(offsets.length, (i) => offsets[i]! < start);
-    this.ids.splice(0, count);
-    offsets.splice(0, count);
+    this.ids = withoutFirst(this.ids, count);
+    this.offsets = withoutFirst(offsets, count);
     for (const [id, offset] of overtaken) {
       if (offset >= start) break;
       overtaken.delete(id);

@@ -50,8 +50,11 @@ export class StoredLog {
 
   /** Returns the latest epoch in this log that is at most `epoch`, and the offset at which that epoch ends. */
   endOfEpoch(epoch: number): { readonly epoch: number; readonly end: number } {
-    const last = this.batches.findLast((each) => each.epoch <= epoch);
-    return last === undefined ? { epoch: -1, end: this.start } : { epoch: last.epoch, end: endOfPart(last) };
+    for (let i = this.batches.length - 1; i >= 0; i--) {
+      const part = this.batches[i]!;
+      if (part.epoch <= epoch) return { epoch: part.epoch, end: endOfPart(part) };
+    }
+    return { epoch: -1, end: this.start };
   }
 
   /** Removes the batch that contains `offset`, and all later ones. */

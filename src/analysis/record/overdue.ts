@@ -37,5 +37,6 @@ export function overdueIn(grid: Grid, cells: Cells<MeasureCell>, since: Instant)
   }
   for (let i = atLeast.length - 2; i >= 0; i--) atLeast[i]! += atLeast[i + 1]!;
   const last = oldestFirst.findLastIndex((age, older) => older >= atLeast[magnitudeOf(age / 2)]!);
-  return [...oldestFirst.subarray(0, last + 1)];
+  // Spreading a typed array would box every number.
+  return ages.slice(0, last + 1).map((_, i) => oldestFirst[i]!);
 }

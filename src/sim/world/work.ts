@@ -33,6 +33,9 @@ interface Job {
   readonly count: number;
 }
 
+/** The map of jobs is copied once this many have ended for each one in it, which keeps it in the young generation. */
+const RENEWAL = 16;
+
 export class Work {
   /** Set if any group has a schedule. */
   own: OwnWorkHooks | undefined = undefined;
@@ -56,7 +59,8 @@ export class Work {
   private readonly edges = new Map<Node['group'], Map<Node['group'], FlowRecorder>>();
   /** The work of consumers that is in progress: deliveries, and what nodes have begun themselves. */
   private readonly deliveries = new Waiting<Job>();
-  private readonly ownJobs = new Map<Request, Job>();
+  private ownJobs = new Map<Request, Job>();
+  private ownJobsEnded = 0;
 
   constructor(private readonly world: WorkPort) {}
 
@@ -130,6 +134,11 @@ export class Work {
     this.countUnawaited(request.id, status, request.items ?? 1);
     this.own?.ended(request, isSuccess(status));
     this.endOwnJob(request, result.ok || isSuccess(status) ? undefined : String(result.error ?? 'rejected'));
+    // The discarded tables of an old map would keep finished requests alive until a full collection.
+    if (++this.ownJobsEnded > RENEWAL * (1 + this.ownJobs.size)) {
+      this.ownJobs = new Map(this.ownJobs);
+      this.ownJobsEnded = 0;
+    }
     spans?.requests.endedOwn(node, request.id, result);
     observers?.endedOwn(node, request);
     lineage?.endedOwn(request, isSuccess(status));
@@ -202,7 +211,9 @@ export class Work {
 
   private endOwnJob(request: Request, error: string | undefined): void {
     const job = this.ownJobs.get(request);
-    if (job !== undefined && this.ownJobs.delete(request)) endJob(job, error);
+    if (job === undefined) return;
+    this.ownJobs.delete(request);
+    endJob(job, error);
   }
 
   private flowOf({ id, group }: Node): FlowRecorder {

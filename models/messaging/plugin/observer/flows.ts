@@ -77,6 +77,20 @@ function subscriptionsOf(
 const isAmong = (topics: Subscription['topics'], topic: string | undefined): boolean =>
   topics === undefined || topic === undefined || topics.includes(topic);
 
+/** A backlog may have millions of packed messages, so those are marked by their place instead of being collected. */
+function heldAmong(entries: Entries, ids: Iterable<number>) {
+  const isHeldAt = new Uint8Array(entries.values.length);
+  const held = new Set<Entry | number>();
+  for (const id of ids) {
+    const place = entries.find(id);
+    if (place < 0) continue;
+    const kept = entries.values[place]!;
+    if (typeof kept === 'number') isHeldAt[place] = 1;
+    else held.add(kept);
+  }
+  return { isHeldAt, held };
+}
+
 function ofBroker(
   run: ObservedRun,
   group: ObservedGroup,
@@ -93,7 +107,7 @@ function ofBroker(
   const subscribers = namesOf(subscriptions.flatMap((each) => each.nodes));
   return subscriptions.map(({ id: index, nodes: ids, topics, ...stored }) => {
     const consumers = namesOf(ids);
-    const held = entriesOf(stored.held);
+    const { isHeldAt, held } = heldAmong(entries, stored.held);
     const dead = entriesOf(stored.dead);
     const skipped = new Map(Array.from(stored.skipped ?? [], ([id, why]) => [entries.get(id), why]));
     const publishesOf = (entry: Entry) =>
@@ -105,14 +119,17 @@ function ofBroker(
         ? isAmong(topics, topicOf(packed, kept))
         : kept.topics === undefined || publishesOf(kept).length > 0;
     const isPlain = (kept: number) =>
-      !dead.has(kept) && !skipped.has(kept) && isDeliveredOnlyTo(subscribers, packed, kept);
+      (dead.size + skipped.size === 0 || !(dead.has(kept) || skipped.has(kept))) &&
+      isDeliveredOnlyTo(subscribers, packed, kept);
     const order = new Int32Array(entries.values.length);
     let count = 0;
     const subscribed = new Map<Entry | number, Entry>();
-    for (const kept of entries.values) {
-      if (subscribed.has(kept) || !isSubscribed(kept)) continue;
-      if (typeof kept === 'number' && isPlain(kept)) order[count++] = held.has(kept) ? ~kept : kept;
-      else {
+    for (let place = 0; place < order.length; place++) {
+      const kept = entries.values[place]!;
+      if (!isSubscribed(kept)) continue;
+      if (typeof kept === 'number' && isPlain(kept)) order[count++] = isHeldAt[place] ? ~kept : kept;
+      else if (!subscribed.has(kept)) {
+        if (isHeldAt[place]) held.add(kept);
         order[count++] = NOT_PACKED + subscribed.size;
         subscribed.set(kept, typeof kept === 'number' ? unpacked(packed, kept) : kept);
       }

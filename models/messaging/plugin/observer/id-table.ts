@@ -14,8 +14,13 @@ export class IdTable<Value> {
   ) {}
 
   get(id: number): Value | undefined {
-    const position = this.slots[this.slotOf(id)]! & (this.slots.length - 1);
-    return position === 0 ? undefined : this.values[position - 1];
+    const place = this.find(id);
+    return place < 0 ? undefined : this.values[place];
+  }
+
+  /** The index of an id in `values`, or -1. */
+  find(id: number): number {
+    return (this.slots[this.slotOf(id)]! & (this.slots.length - 1)) - 1;
   }
 
   set(id: number, value: Value): void {
