@@ -11,6 +11,7 @@ import {
   seedList,
   trimZeros,
 } from '../src/analysis/format.js';
+import type { FollowUp } from '../src/analysis/results/follow-up.js';
 import type { ExpectationResult, MetricResult } from '../src/analysis/results/result.js';
 import { formatDuration, formatNumber, formatRatio } from '../src/kernel/format.js';
 import { firstFew } from '../src/kernel/text.js';
@@ -129,6 +130,12 @@ export const caveatText = (result: ExpectationResult): string =>
   (result.metric?.outage_s
     ? `; equal to a full outage of ${formatDuration(result.metric.outage_s * SECOND)}`
     : '');
+
+/** The value of the continued seed, if it is worse. */
+export function laterText({ text, metric }: ExpectationResult, { laterValues = [] }: FollowUp = {}): string {
+  const later = laterValues.find(({ expectation }) => expectation === text);
+  return later && metric ? `; later ${formatterOf(metric)(later.value)} in one seed` : '';
+}
 
 const outageText = (period: MetricResult['period']): string =>
   period

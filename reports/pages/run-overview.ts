@@ -8,7 +8,7 @@ import { IN_MOST_RUNS } from '../../src/analysis/results/subject.js';
 import { leadBudget } from '../charts/error-budget.js';
 import { isViolation, leadBound } from '../charts/expectation.js';
 import { joinedRange } from '../charts/text.js';
-import { causeText, caveatText, formatterOf, variesByRun } from '../expectation-reason.js';
+import { causeText, caveatText, formatterOf, laterText, variesByRun } from '../expectation-reason.js';
 import { lateFailureText, notReachedText, periodText } from '../follow-up-text.js';
 import { reasonFact, reasonText, warningTexts } from '../reason-text.js';
 import { sqlErrorTexts } from '../sql-error-text.js';
@@ -134,10 +134,13 @@ export function checksOf(data: Judged): Check[] {
     verdict: each.verdict,
     ...(each.isCutShort && { isCutShort: each.isCutShort }),
     text: each.text,
-    observed: (each.verdict === 'fail' ? failedText(data, each) : heldText(each)) + caveatText(each),
+    observed:
+      (each.verdict === 'fail' ? failedText(data, each) : heldText(each)) +
+      caveatText(each) +
+      laterText(each, data.result.followUp),
     // A bound without a value says why, unless the evidence does.
     ...(each !== lead && each.metric && each.opensWith === 'runs' && { besideAnswer: causeText(each) }),
-    ...intervalOf(each),
+    ...intervalOf(each, laterText(each, data.result.followUp)),
   }));
   const optional = informational.map(({ text, finding, ...seen }): Check => {
     const verdict = finding === 'not checked' ? 'inconclusive' : finding;
@@ -147,20 +150,21 @@ export function checksOf(data: Judged): Check[] {
 }
 
 /** The value of a bound with its 95 % interval, if it has both. */
-function intervalOf(expectation: ExpectationResult): Pick<Check, 'besideAnswer'> {
+function intervalOf(expectation: ExpectationResult, later: string): Pick<Check, 'besideAnswer'> {
   const { metric } = expectation;
   if (metric?.value == null || metric.ciLow === null || metric.ciHigh === null || metric.isOfPeriod)
     return {};
   const { value, ciLow, ciHigh, bound, resource, violating } = metric;
   const format = (each: number) => formatBeside(each, bound, formatterOf(metric));
   if (expectation.undetectedShare !== undefined)
-    return { besideAnswer: format(value) + caveatText(expectation) };
+    return { besideAnswer: format(value) + caveatText(expectation) + later };
   const parts = [
     withLowerBound(format(value), metric),
     resource && ` of the ${resource}`,
     format(ciLow) !== format(ciHigh) && ` (${joinedRange(format(ciLow), format(ciHigh))})`,
     variesByRun(metric) && expectation.verdict !== 'fail' && ` ${IN_MOST_RUNS}`,
-    caveatText(expectation),
+    expectation.reason?.kind === 'backlog' && ' so far, and growing without bound',
+    caveatText(expectation) + later,
     violating && `; violated in ${violating.runs} of ${violating.of} runs`,
   ];
   return { besideAnswer: parts.filter(Boolean).join('') };

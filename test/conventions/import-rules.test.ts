@@ -76,11 +76,8 @@ const RULES = [
     'verdicts',
     { path: '^src/experiment/(evaluate|verdict)/' },
     {
-      path: '^src/(sim|experiment/run/hazards)/',
-      pathNot: within([
-        'src/sim/(faults|workload|world/part-measures.ts)',
-        'src/experiment/run/hazards/index.ts',
-      ]),
+      path: '^src/(model|sim|experiment/run/hazards)/',
+      pathNot: within(['src/sim/(faults|workload)', 'src/experiment/run/hazards/index.ts']),
     },
   ),
   // Built-in families use the same APIs as those of users.
@@ -161,6 +158,7 @@ test.each([
   ['src/kernel', 'src/kernel/x.ts', "import type { World } from '../sim/world/world.js';"],
   ['src/kernel', 'src/kernel/x.ts', "type World = import('../sim/world/world.js').World;"],
   ['verdicts', 'src/experiment/verdict/x.ts', "import '../run/hazards/memory.js';"],
+  ['verdicts', 'src/experiment/evaluate/x.ts', "import '../../model/extensions.js';"],
   ['models', 'models/caching/x.ts', "export * from '../traffic/family.js';"],
 ])('the rule %s rejects %s with %s', (rule, file, text) => {
   expect(violationsOf(new Map([[file, importsOf(file, text)]])).join()).toContain(`${rule}: ${file}`);

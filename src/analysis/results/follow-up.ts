@@ -19,6 +19,13 @@ export const followUp = record('What was tried beyond the measured period of the
   laterCost: number(
     'The monthly cost in the last period of the continued seed, if the load had changed.',
   ).exactOptional(),
+  laterValues: list(
+    'The bounds whose metric is worse in the last period of the continued seed than its whole interval, if the system or the load had changed.',
+    record('One such bound.', {
+      expectation: text('The text of the expectation.'),
+      value: number('The value in that period, in the unit of the metric.'),
+    }),
+  ).exactOptional(),
   heldUntil_s: number(
     'Present if an expectation is missed later. It is the time until which the continued seed met all, or 0 if it missed one in the measured period too.',
   ).exactOptional(),

@@ -61,17 +61,22 @@ export function pooledQuantileInterval(
  */
 function shareInterval(runs: readonly Tail[], t: number): Interval {
   const share = pooledShare(runs);
-  const size = runs.reduce((sum, { count }) => sum + count, 0) / runs.length;
-  return skewedLimits(
-    share,
-    runs.map(({ above, count }) => (above - share * count) / size),
-    t,
-  );
+  let total = 0;
+  for (const { count } of runs) total += count;
+  const size = total / runs.length;
+  const deviations: number[] = [];
+  for (const { above, count } of runs) deviations.push((above - share * count) / size);
+  return skewedLimits(share, deviations, t);
 }
 
 function pooledShare(tails: readonly Tail[]): number {
-  const count = tails.reduce((sum, tail) => sum + tail.count, 0);
-  return count === 0 ? 0 : tails.reduce((sum, tail) => sum + tail.above, 0) / count;
+  let above = 0;
+  let count = 0;
+  for (const tail of tails) {
+    above += tail.above;
+    count += tail.count;
+  }
+  return count === 0 ? 0 : above / count;
 }
 
 /** Returns the first index at which `holds` is true, by binary search. It must be true at `last`. */

@@ -13,7 +13,6 @@ import type { ViolationRecord } from '../../analysis/run-record.js';
 import { CONFIDENCE, mean } from '../../analysis/stats/interval.js';
 import { invariant } from '../../kernel/invariant.js';
 import { SECOND } from '../../kernel/time.js';
-import { upstreamOf } from '../../scenario/called-groups.js';
 import { boundedBy, isBounded, isStatistical } from '../../scenario/expectations/bounded.js';
 import { holds } from '../../scenario/expectations/holds.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
@@ -21,9 +20,8 @@ import { UNITS } from '../../scenario/expectations/units.js';
 import type { Windowed } from '../../scenario/expectations/windowed.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isPermanent } from '../../sim/faults/index.js';
-import { BACKLOG } from '../../sim/world/part-measures.js';
 import { disturbedBounds } from '../run/disturbed-bounds.js';
-import { choicesIn, doubtAbout } from '../run/hazards/index.js';
+import { choicesIn, doubtAbout, growsWith } from '../run/hazards/index.js';
 import type { Collector, FinishedRun, LostRun } from '../run/job.js';
 import { schedulesAfter } from '../run/milestones.js';
 import { outageOf } from '../run/outage.js';
@@ -207,13 +205,7 @@ function behindBacklog(
   const hasOverdueWork =
     boundedBy(expectation)?.unit === 'duration' &&
     bySeed.every(({ evaluation }) => evaluation.durationNeeded !== undefined);
-  // A far smaller peak belongs to other work, such as another subscription.
-  const isCounted =
-    expectation.kind === 'measured' &&
-    expectation.measure === BACKLOG &&
-    2 * (found.value ?? 0) >= steadiness.to &&
-    (upstreamOf(scenario, expectation.group).has(steadiness.of) ||
-      upstreamOf(scenario, steadiness.of).has(expectation.group));
+  const isCounted = growsWith(steadiness, expectation, found.value, scenario);
   if (found.qualifiers?.missing !== 'growing' && !hasOverdueWork && !isCounted) return found;
   const { verdict } = found;
   const { observed } = hasOverdueWork ? bySeed[0]!.evaluation : found;

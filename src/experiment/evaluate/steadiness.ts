@@ -11,7 +11,7 @@ import { greatest } from '../../kernel/collect.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { roomOf } from '../run/batch-fed.js';
-import { quotaOf } from '../run/hazards/index.js';
+import { quotaOf, type StageBound, stageBoundsOf } from '../run/hazards/index.js';
 import { isExempt, selectedClasses } from './steadiness/classes.js';
 import { findGrowth } from './steadiness/growing.js';
 import { type Memory, missingShare, startSpan, steadySpan } from './steadiness/length.js';
@@ -22,7 +22,7 @@ import {
   observeRun,
   usedStations,
 } from './steadiness/observed.js';
-import { queuesOn, type StageBound, stageBoundsOf } from './steadiness/stages.js';
+import { queuesOn } from './steadiness/stages.js';
 import { isFilled, isSpared, memoryOf, type StatedQueue, type StationSums } from './steadiness/station.js';
 import type {
   Backlog,

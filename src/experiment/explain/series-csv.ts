@@ -16,23 +16,17 @@ const DIGITS = 6;
 export function* seriesCsv(scenario: Scenario, record: TimeSeries, seed: string): Iterable<string> {
   const starts = record.grid.borders.filter((at) => at < record.end);
   const cells = starts.map((from, i) => ({ from, to: starts[i + 1] ?? record.end }));
+  // Numbers need no quotes, and the texts repeat on thousands of lines.
+  const leads = cells.map(({ from, to }) => line([seed, from / SECOND, to / SECOND]).slice(0, -1));
   yield line(['seed', 'from_s', 'to_s', ...IDENTITY, 'value', 'population', 'isLowerBound']);
   for (const series of seriesOf(record, quantilesOf(scenario))) {
-    const identity = IDENTITY.map((key) => series[key]);
-    const lines = cells.map((cell) => {
+    const identity = line(IDENTITY.map((key) => series[key])).slice(0, -1);
+    const lines = cells.map((cell, i) => {
       const found = series.valueIn(cell);
       if (found === undefined) return '';
       const { value, population, isLowerBound } = found;
       const text = value === Infinity ? 'Inf' : Number(value.toPrecision(DIGITS));
-      return line([
-        seed,
-        cell.from / SECOND,
-        cell.to / SECOND,
-        ...identity,
-        text,
-        population,
-        isLowerBound || '',
-      ]);
+      return `${leads[i]},${identity},${text},${population ?? ''},${isLowerBound || ''}\n`;
     });
     yield lines.join('');
   }

@@ -69,6 +69,16 @@ export const disturbedFrom = (scenario: Scenario): Instant =>
     ? 0
     : (changesOf(scenario)[0] ?? 0);
 
+/** The time from the first fault to the end of the last. It is `Infinity` if a fault has no end, or if anything else changes. */
+export function disturbedFor(scenario: Scenario): Duration {
+  const { faults } = scenario;
+  const isTemporary =
+    faults.length > 0 &&
+    faults.every((fault) => fault.duration !== undefined && !isCyclic(fault)) &&
+    changesOf({ ...scenario, faults: [] }).length === 0;
+  return isTemporary ? changesOf(scenario).at(-1)! - disturbedFrom(scenario) : Infinity;
+}
+
 /** By this time after its start, work has reached the servers. Work with a shorter period is always in progress. */
 export const ARRIVAL = 20 * MILLISECOND;
 

@@ -227,6 +227,7 @@ function* concluded(
   let own = withFacts(found, {
     ...continued,
     ...(continued && laterCostOf(last)),
+    ...(continued && laterValuesOf(found.measured, last)),
     ...(notReached.length > 0 && { notReached }),
   });
   if (isGrowing(own.measured)) {
@@ -326,6 +327,21 @@ function laterCostOf({ scenario, evaluator }: Trial): FollowUp {
   const [laterCost] = costsIn([evaluator.runs[0]!.costs], WHOLE_SYSTEM);
   const hasChanged = changesOf({ ...scenario, warmUp: 0, faults: [] }).length > 0;
   return laterCost && hasChanged && !isBilledInCycles(scenario) ? { laterCost } : {};
+}
+
+/** After a lasting change, the time before it dilutes the value of the measured period. */
+function laterValuesOf({ scenario, evaluator }: Trial, last: Trial): FollowUp {
+  const later = last.evaluator.expectations();
+  const laterValues = evaluator.expectations().flatMap(({ text, verdict, metric }) => {
+    const value = later.find((each) => each.text === text && each.verdict !== 'fail')?.metric?.value;
+    if (verdict !== 'pass' || metric?.value == null || value == null) return [];
+    const isWorse =
+      metric.better === 'lower'
+        ? value > (metric.ciHigh ?? metric.value)
+        : value < (metric.ciLow ?? metric.value);
+    return isWorse ? { expectation: text, value } : [];
+  });
+  return laterValues.length > 0 && changesOf(scenario).length > 0 ? { laterValues } : {};
 }
 
 const driftReason = (

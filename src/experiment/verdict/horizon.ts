@@ -48,6 +48,7 @@ import { mayResize } from '../run/constant-load.js';
 import {
   ARRIVAL,
   changesOf,
+  disturbedFor,
   endOf,
   hasLastingLoad,
   isCyclic,
@@ -176,13 +177,13 @@ const fixed = (stated: Scenario, warmUp: Instant, duration: Instant): Scenario =
   withTimes(stated, { warmUp, duration: Math.min(duration, DURATION_MAX) }, { open: [], isChosen: true });
 
 /** A minute, or the time for one seed's share of the floor if that is shorter. */
-function usualLength({ clients, nodes }: Scenario): Duration {
+function usualLength(scenario: Scenario): Duration {
   const rate = sumOf(
-    clients,
+    scenario.clients,
     ({ arrivals }) => rateOf(arrivals, arrivals.kind === 'profile' ? Infinity : 0) ?? Number.NaN,
   );
   // The number of nodes changes only a few times a minute.
-  if (nodes.some(({ lifecycle }) => lifecycle !== undefined)) return USUAL_DURATION;
+  if (mayResize(scenario)) return USUAL_DURATION;
   if (Number.isNaN(rate)) return LENGTH.withoutRate;
   return Math.min(
     USUAL_DURATION,
@@ -322,9 +323,13 @@ function* untilRecovered(stated: Scenario, models: Models): Procedure<Scenario> 
     .map((each) => keywordAndDataOf(each))
     .map((own) => own?.[0].calmAtEnd?.(own[1], USUAL_DURATION) ?? 0);
   const waits = expect.map((each) => ('within' in each && Number.isFinite(each.within) ? each.within! : 0));
-  // The longer of the usual time and the window is too short: the web stack would not show its recovery from an outage of 30 s.
-  let end =
-    cycles > 0 ? last + cycles : roundUp(last + usualLength(stated) + Math.max(window, ...calm, ...waits));
+  const usual = usualLength(stated);
+  // The first guess is that the recovery takes as long as the disturbance. A whole window must follow it.
+  const wait = Math.max(
+    usual + Math.max(0, ...calm, ...waits),
+    Math.min(usual, disturbedFor(stated)) + window,
+  );
+  let end = cycles > 0 ? last + cycles : roundUp(last + wait);
   let trial: Trial | undefined;
   let reach: Instant | undefined;
   for (;;) {

@@ -20,7 +20,7 @@ import { wholeWindows } from '../../../analysis/metrics/windows.js';
 import { groupsOf } from '../../../analysis/stats/batches.js';
 import { CONFIDENCE, type Interval } from '../../../analysis/stats/interval.js';
 import { pooledQuantileInterval, type Tail } from '../../../analysis/stats/pooled-quantile.js';
-import { countHolding } from '../../../kernel/collect.js';
+import { countHolding, put } from '../../../kernel/collect.js';
 
 /** Maximum number of histograms per quantity. Each covers one run, or an equally sized group of runs. */
 const GROUPS_MAX = 1024;
@@ -82,12 +82,11 @@ export function createTails(quantities: readonly MetricSubject[]): Tails {
 }
 
 function intervalIn(
-  { candidates, lows, runs }: Merged,
+  { candidates, lows, tailsAt }: Merged,
   quantile: number,
   longEnough: boolean,
   confidence: number,
 ): Interval | undefined {
-  const tailsAt = (value: number) => runs.map((run) => tailOf(run, value));
   if (!longEnough && quantile >= HIGH_QUANTILE && !reachedByMany(candidates, tailsAt, quantile))
     return undefined;
   const found = pooledQuantileInterval(candidates, tailsAt, quantile, confidence);
@@ -166,7 +165,7 @@ interface Merged {
   /** Upper ends of all buckets of the merged runs, and their lower ends. */
   readonly candidates: readonly number[];
   readonly lows: readonly number[];
-  readonly runs: readonly Cumulated[];
+  readonly tailsAt: (candidate: number) => readonly Tail[];
 }
 
 function cumulate(histograms: readonly Histogram[]): Merged {
@@ -187,7 +186,16 @@ function cumulate(histograms: readonly Histogram[]): Merged {
       }),
     };
   });
-  return { candidates, lows, runs };
+  // The quantiles of a curve ask for the same candidates.
+  const known = new Map<number, readonly Tail[]>();
+  const tailsAt = (value: number) =>
+    known.get(value) ??
+    put(
+      known,
+      value,
+      runs.map((run) => tailOf(run, value)),
+    );
+  return { candidates, lows, tailsAt };
 }
 
 /** Counts the values above `candidate`, which is always the upper end of a bucket, so that no bucket is split. */

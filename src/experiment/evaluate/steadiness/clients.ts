@@ -3,9 +3,6 @@
 import { maxOf, meanOf } from '../../../analysis/metrics/histogram.js';
 import { type Metrics, statsOf, succeededOf } from '../../../analysis/metrics/metrics.js';
 import type { Duration } from '../../../kernel/time.js';
-import { enqueues } from '../../../model/extensions.js';
-import { groupsCalledBy, pullersOf, reachedFrom } from '../../../scenario/called-groups.js';
-import { modelOf } from '../../../scenario/model-of.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import { keyClassesOf } from '../../../sim/workload/key-classes.js';
@@ -88,32 +85,4 @@ function groupsReachedFrom(
     for (const next of stated.next) way.add(next);
   }
   return way;
-}
-
-/** Whether a node group is a message queue. */
-export function isQueue(scenario: Scenario, group: string): boolean {
-  const model = modelOf(
-    scenario,
-    scenario.nodes.find(({ name }) => name === group),
-  );
-  return model !== undefined && enqueues.of(model) === true;
-}
-
-/** Lists the message queues that deliver to a node group. */
-export const queuesBefore = (scenario: Scenario, group: string): readonly string[] =>
-  scenario.nodes.flatMap((each) =>
-    isQueue(scenario, each.name) && groupsCalledBy(each).includes(group) ? each.name : [],
-  );
-
-/** Lists the groups that a client group reaches only through a message queue. Clients never wait for those groups. */
-export function behindQueues(scenario: Scenario, { target }: ClientGroup): ReadonlySet<string> {
-  const { nodes } = scenario;
-  const others = nodes.filter(({ name }) => !isQueue(scenario, name));
-  const direct = reachedFrom(others, target);
-  const reached = new Set(reachedFrom(nodes, target));
-  // The loop also visits the groups that it adds.
-  for (const queue of reached)
-    for (const puller of pullersOf(scenario, queue))
-      for (const group of reachedFrom(nodes, puller)) reached.add(group);
-  return new Set([...reached].filter((group) => !direct.has(group)));
 }

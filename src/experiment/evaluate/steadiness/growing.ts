@@ -12,7 +12,7 @@ import { dailyIn } from '../../../scenario/time-of-day.js';
 import { dayOf } from '../../../scenario/timing.js';
 import { isInstant } from '../../../sim/faults/index.js';
 import { changesOf, hasLastingLoad } from '../../run/course.js';
-import { queuesBefore } from './clients.js';
+import { queuesBefore } from '../../run/hazards/index.js';
 import { type AtGuard, type Observed, usedStations } from './observed.js';
 import { confirmedSaturation, isOverloaded, type StationSums } from './station.js';
 import type { Backlog } from './types.js';

@@ -12,10 +12,11 @@ import type { DeploymentRecord } from '../../../analysis/run-record.js';
 import { put } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { changeOf, changeWith } from '../../run/constant-load.js';
+import { behindQueues } from '../../run/hazards/index.js';
 import type { RunSummary } from '../../run/summary.js';
 import { FLOOR } from '../budget.js';
 import { trackStocks } from '../stocks.js';
-import { behindQueues, trackClients } from './clients.js';
+import { trackClients } from './clients.js';
 import { addStation, createSums, type StatedQueue, type StationSums } from './station.js';
 
 export type Observed = ReturnType<typeof createObserved>;

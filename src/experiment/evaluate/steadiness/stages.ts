@@ -5,39 +5,11 @@
  */
 import { utilisationOf } from '../../../analysis/metrics/resource.js';
 import { correlationTime } from '../../../analysis/stats/correlation.js';
-import { END_TO_END } from '../../../model/end-to-end.js';
-import { groupsCalledBy, reachedFrom, upstreamOf } from '../../../scenario/called-groups.js';
-import type { Measured } from '../../../scenario/expectations/measured.js';
-import { modelOf } from '../../../scenario/model-of.js';
-import type { Scenario } from '../../../scenario/scenario.js';
-import { isQueue } from './clients.js';
+import type { StageBound } from '../../run/hazards/index.js';
 import type { Memory } from './length.js';
 import { type Observed, usedStations } from './observed.js';
 import { memoryOf } from './station.js';
 import type { Queue } from './types.js';
-
-/** A bound on the time of messages, and the groups at which they can wait. */
-export interface StageBound extends Pick<Measured, 'group' | 'measure' | 'keyClass'> {
-  readonly path: ReadonlySet<string>;
-}
-
-export function stageBoundsOf(scenario: Scenario): readonly StageBound[] {
-  const { nodes, expect } = scenario;
-  const others = nodes.filter(({ name }) => !isQueue(scenario, name));
-  return expect.flatMap((bound) => {
-    if (bound.kind !== 'measured' || bound.metric.kind === 'max') return [];
-    const { group, measure, keyClass } = bound;
-    const stage = nodes.find(({ name }) => name === group);
-    const key = keyClass === undefined ? measure : measure.slice(0, -keyClass.length - 1);
-    if (key !== END_TO_END && !modelOf(scenario, stage)?.measures?.[key]?.isOfStage) return [];
-    // The work on a message ends at the next queue.
-    const workers = [
-      ...(key === END_TO_END ? upstreamOf(scenario, group) : [group]),
-      ...groupsCalledBy(stage!),
-    ];
-    return { ...bound, path: new Set(workers.flatMap((name) => [...reachedFrom(others, name)])) };
-  });
-}
 
 /** A queue that rejects more than this share of its work is often full. */
 const REJECTED_MAX = 0.01;

@@ -16,6 +16,7 @@ import { type ModelFacts, unaddressedIn, unsettledReasons } from './unfinished.j
 import { unpushedFor } from './unpushed.js';
 
 export { choicesIn } from './choices.js';
+export { behindQueues, growsWith, queuesBefore, type StageBound, stageBoundsOf } from './messages.js';
 export { type ModelFacts, misfitsIn, unsettledReasons } from './unfinished.js';
 
 /** What the runs leave untested. Without `isSteadyClaimed`, only that which will end in a crash matters. */
