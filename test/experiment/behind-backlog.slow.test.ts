@@ -52,6 +52,17 @@ function overloaded(text: string, settings: Settings = {}): string[] {
   return groups;
 }
 
+test('a lag that is still within its bound fails with the backlog in which its messages wait, and no other lag does', () => {
+  const read = parsed(FAN_OUT);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  const { expectations } = decided(read.scenario, 1);
+  expect(expectations.map(({ verdict, reason }) => [verdict, reason?.kind])).toEqual([
+    ['pass', undefined],
+    ['fail', 'backlog'],
+    ['fail', 'backlog'],
+  ]);
+});
+
 const steps = (group: string, list: string) => ({ [`nodes.${group}.params.operations`]: `[${list}]` });
 const SLOW_API = steps('api', 'wait 300ms, publish first');
 

@@ -6,6 +6,13 @@ export interface Packed {
   readonly chunks: readonly Float64Array[];
   /** The names of nodes and topics. */
   readonly names: readonly string[];
+  readonly routes: readonly Route[];
+}
+
+/** The names of a sender and a receiver. */
+export interface Route {
+  readonly from: string;
+  readonly to: string;
 }
 
 interface PackedMessages extends Packed {

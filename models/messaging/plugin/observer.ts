@@ -38,7 +38,7 @@ import {
 import type { Flow } from './history-types.js';
 import { flowsOf } from './observer/flows.js';
 import { IdTable } from './observer/id-table.js';
-import { hasPlainBody, Packer, POSITIONS_MAX, unpacked } from './observer/packed.js';
+import { fits, hasPlainBody, Packer, unpacked } from './observer/packed.js';
 import { type Cause, type Entries, type Entry, type OpenEntries, type Seen, Sent } from './observer/types.js';
 
 declare function structuredClone<T>(data: T): T;
@@ -292,18 +292,13 @@ export class Deliveries implements Observation<readonly Flow[]> {
   /** A request has succeeded. Returns whether it was deferred, and is now packed. */
   private packsDeferred(id: number): boolean {
     const open = this.open.find(id);
-    if (!(open instanceof Sent) || open.receipts !== 1 || this.position >= POSITIONS_MAX) return false;
+    if (!(open instanceof Sent) || open.receipts !== 1) return false;
     const { request, sender, receiver, entries, place, packedAt } = open;
     const { packer } = this;
+    const route = packer.routeOf(this.numberOf(sender), this.numberOf(receiver));
+    if (!fits(route, open, this.run.now(), this.position)) return false;
     const index = packedAt ?? packer.begin(request, this.topicOf(receiver, request));
-    packer.write(
-      index,
-      packedAt === undefined ? 0 : 1,
-      this.numberOf(sender),
-      this.numberOf(receiver),
-      open,
-      this.now(),
-    );
+    packer.write(index, packedAt === undefined ? 0 : 1, route, open, this.now());
     entries!.values[place] = index;
     this.open.remove(open);
     this.recycle(open);

@@ -234,6 +234,20 @@ describe('a stock', () => {
   });
 });
 
+test('a pass states the later value of a bound, if a lasting change has made it worse', () => {
+  const slower: System = {
+    use: (second) => (second > 50 ? 900 : 100),
+    value: ({ from }) => (from >= 50 ? 80 : 50),
+  };
+  const change = { faults: '[{ at: 50s, slow: api, by: 2 }]' };
+  expect(verdictOf(slower, change)).toMatchObject({
+    verdict: 'pass',
+    followUp: { laterValues: [{ value: 80 }] },
+  });
+  const { followUp } = verdictOf({ ...slower, value: () => 50 }, change);
+  expect([followUp.continuedTo_s! > 60, followUp.laterValues]).toEqual([true, undefined]);
+});
+
 test('a verdict without any budget left still waits for a timer, and moves its faults', () => {
   const cache = {
     'nodes.api': '{ model: cache, params: { ttl: 200s } }',
@@ -288,6 +302,17 @@ describe('without a duration, a run', () => {
     // A minute and a window follow the fault, and that time grows once.
     expect(verdictOf({ recoveredAt: Infinity }, lost)).toMatchObject({ verdict: 'pass', to: 30 + 4 * 70 });
   });
+
+  test.each([
+    ['2s', 30 + 2 + 60],
+    ['55s', 30 + 55 + 55 + 10],
+  ])(
+    'waits for the recovery from a fault of %s as long as that lasted, and for a window, but at least a minute',
+    (length, to) => {
+      const fault = { ...open, faults: `[{ at: 30s, for: ${length}, pause: api }]` };
+      expect(verdictOf({}, fault).to).toBe(to);
+    },
+  );
 
   describe('of a job that is too rare for all seeds', () => {
     const job = { ...open, 'nodes.api.params.schedule': '{ reindex: 15min }' };

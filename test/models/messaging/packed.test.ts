@@ -66,3 +66,20 @@ expect: [ lag(worker) < 500ms, lag(jobs) < 1min ]`);
   expect(lean!.evaluations).toEqual(whole!.evaluations);
   expect(lean!.evaluations[0]!.verdict).toBe('fail');
 });
+
+test('a delivery that lasts too long to be packed keeps its exact lag', () => {
+  const read = parsed(`
+duration: 5min
+nodes:
+  jobs: { model: queue, params: { consumers: worker } }
+  worker: { model: service, params: { operations: [ wait 200s ] } }
+clients: { users: { target: jobs, arrivals: constant(1/min), operations: { write: 100% } } }
+expect: [ lag(worker) < 1min ]`);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  const [lean, whole] = (['needed', 'all'] as const).map((histories) => {
+    const { record } = simulate(read.scenario, models, { seed: '1', histories });
+    return summarise(read.scenario, record, linearizableObject).evaluations[0]!.value;
+  });
+  expect(lean).toBe(whole);
+  expect(lean! / 1e9).toBeCloseTo(200, 1);
+});

@@ -4,8 +4,8 @@
  */
 
 import type { MessageHistory, Moment, Transfer } from '../../../../src/analysis/toolkit.js';
-import { objectList } from '../../../../src/model/index.js';
-import type { Flow, Packed } from '../history-types.js';
+import { type Instant, objectList } from '../../../../src/model/index.js';
+import type { Flow, Packed, Route } from '../history-types.js';
 import type { Entry } from './types.js';
 
 /** In the order of a subscription, this is added to the index of a message that is not packed. */
@@ -14,32 +14,36 @@ export const NOT_PACKED = 2 ** 30;
 const CHUNK = 4096;
 /** A message has its topic with its number of deliveries, its key and its value. Its publish and its deliveries follow. */
 const HEAD = 3;
-/** A transfer has both names, the times of the request and of the response, and both positions. */
-const TRANSFER = 4;
+/** A transfer has its route with its duration, the time of the request, and both positions. */
+const TRANSFER = 3;
 /** Two numbers share one double as `high * MAX + low`. These are the limits of the low ones. */
 const DELIVERIES_MAX = 5;
-const NAMES_MAX = 2 ** 24;
-export const POSITIONS_MAX = 2 ** 26;
+const DURATION_MAX = 2 ** 37;
+const POSITIONS_MAX = 2 ** 26;
+/** The limit of the high number beside a duration. */
+const ROUTES_MAX = 2 ** 16;
 
 /** The operator % is slow for numbers above 2^31. */
 const lowOf = (both: number, max: number): number => both - Math.floor(both / max) * max;
 
-const isPlain = ({ status, receipts, redelivered, error, response }: Transfer): boolean =>
-  status === 'ok' &&
-  receipts === 1 &&
-  !redelivered &&
-  error === undefined &&
-  response!.position < POSITIONS_MAX;
+const isPlain = ({ status, receipts, redelivered, error }: Transfer): boolean =>
+  status === 'ok' && receipts === 1 && !redelivered && error === undefined;
 
 type Body = { readonly key?: unknown; readonly value?: unknown };
 
 export const hasPlainBody = ({ key, value }: Body): boolean =>
   typeof key === 'number' && (typeof value === 'number' || value === null);
 
+/** Whether the numbers of a transfer are small enough to be packed. */
+export const fits = (route: number, sent: Moment, respondedAt: Instant, position: number): boolean =>
+  route < ROUTES_MAX && respondedAt - sent.at < DURATION_MAX && position < POSITIONS_MAX;
+
 /** A message has room for at least one delivery, so that most never move. */
 export class Packer {
-  readonly data = { chunks: objectList<Float64Array>(), names: [] as string[] };
+  readonly data = { chunks: objectList<Float64Array>(), names: [] as string[], routes: [] as Route[] };
   private readonly numbers = new Map<string, number>();
+  /** The numbers of the routes, by those of both names. */
+  private readonly routeNumbers: number[][] = [];
   private end = 0;
 
   /** Returns `undefined` if the history is not plain. */
@@ -48,10 +52,14 @@ export class Packer {
       return undefined;
     if (!hasPlainBody({ key, value }) || !isPlain(publishes[0]!) || !deliveries.every(isPlain))
       return undefined;
+    const transfers = [...publishes, ...deliveries];
+    const routes = transfers.map(({ from, to }) => this.routeOf(this.numberOf(from), this.numberOf(to)));
+    if (!transfers.every(({ sent, response }, i) => fits(routes[i]!, sent, response!.at, response!.position)))
+      return undefined;
     const room = Math.max(1, deliveries.length);
     const index = this.begin({ key, value }, topics?.[0], room === 1 ? packedAt : undefined, room);
-    for (const [i, { from, to, sent, response }] of [...publishes, ...deliveries].entries())
-      this.write(index, i, this.numberOf(from), this.numberOf(to), sent, response!);
+    for (const [i, { sent, response }] of transfers.entries())
+      this.write(index, i, routes[i]!, sent, response!);
     return index;
   }
 
@@ -66,15 +74,14 @@ export class Packer {
     return index;
   }
 
-  /** Adds the publish, whose number is 0, or the next delivery. */
-  write(index: number, number: number, from: number, to: number, sent: Moment, response: Moment): void {
+  /** Adds the publish, whose number is 0, or the next delivery. It must {@link fits | fit}. */
+  write(index: number, number: number, route: number, sent: Moment, response: Moment): void {
     const chunk = chunkOf(this.data, index);
     const at = (index % CHUNK) + HEAD + number * TRANSFER;
     if (number > 0) chunk[index % CHUNK]!++;
-    chunk[at] = from * NAMES_MAX + to;
+    chunk[at] = route * DURATION_MAX + (response.at - sent.at);
     chunk[at + 1] = sent.at;
-    chunk[at + 2] = response.at;
-    chunk[at + 3] = sent.position * POSITIONS_MAX + response.position;
+    chunk[at + 2] = sent.position * POSITIONS_MAX + response.position;
   }
 
   isDelivered(index: number): boolean {
@@ -87,6 +94,15 @@ export class Packer {
       this.end = CHUNK * (chunks.push(new Float64Array(CHUNK)) - 1);
     this.end += size;
     return this.end - size;
+  }
+
+  /** The number that stands for a sender and a receiver, which are given by the numbers of their names. */
+  routeOf(from: number, to: number): number {
+    const { names, routes } = this.data;
+    this.routeNumbers[from] ??= [];
+    const own = this.routeNumbers[from];
+    own[to] ??= routes.push({ from: names[from]!, to: names[to]! }) - 1;
+    return own[to];
   }
 
   /** The number that stands for a name. */
@@ -129,12 +145,13 @@ export function unpacked(packed: Packed, index: number): Entry {
 }
 
 function transferAt(packed: Packed, chunk: Float64Array, at: number): Transfer {
+  const { from, to } = routeAt(packed, chunk, at);
   return {
-    from: packed.names[Math.floor(chunk[at]! / NAMES_MAX)]!,
-    to: receiverAt(packed, chunk, at),
-    sent: { at: chunk[at + 1]!, position: Math.floor(chunk[at + 3]! / POSITIONS_MAX) },
+    from,
+    to,
+    sent: { at: chunk[at + 1]!, position: Math.floor(chunk[at + 2]! / POSITIONS_MAX) },
     receipts: 1,
-    response: { at: chunk[at + 2]!, position: lowOf(chunk[at + 3]!, POSITIONS_MAX) },
+    response: { at: responseAt(chunk, at), position: lowOf(chunk[at + 2]!, POSITIONS_MAX) },
     status: 'ok',
     error: undefined,
     redelivered: false,
@@ -142,14 +159,17 @@ function transferAt(packed: Packed, chunk: Float64Array, at: number): Transfer {
   };
 }
 
-const receiverAt = ({ names }: Packed, chunk: Float64Array, at: number): string =>
-  names[lowOf(chunk[at]!, NAMES_MAX)]!;
+const routeAt = ({ routes }: Packed, chunk: Float64Array, at: number): Route =>
+  routes[Math.floor(chunk[at]! / DURATION_MAX)]!;
+
+const responseAt = (chunk: Float64Array, at: number): Instant =>
+  chunk[at + 1]! + lowOf(chunk[at]!, DURATION_MAX);
 
 export function isDeliveredOnlyTo(nodes: ReadonlySet<string>, packed: Packed, index: number): boolean {
   const chunk = chunkOf(packed, index);
   const at = index % CHUNK;
   for (let i = 1; i <= lowOf(chunk[at]!, DELIVERIES_MAX); i++)
-    if (!nodes.has(receiverAt(packed, chunk, at + HEAD + i * TRANSFER))) return false;
+    if (!nodes.has(routeAt(packed, chunk, at + HEAD + i * TRANSFER).to)) return false;
   return true;
 }
 
@@ -163,8 +183,8 @@ export function packedWaitAt({ packed }: Flow, position: number): { from: number
   const from = chunk[at + HEAD + 1]!;
   for (let i = 1; i <= lowOf(chunk[at]!, DELIVERIES_MAX); i++) {
     const delivery = at + HEAD + i * TRANSFER;
-    if (packed.consumers.has(receiverAt(packed, chunk, delivery)))
-      return { from, to: Math.max(from, chunk[delivery + 2]!) };
+    if (packed.consumers.has(routeAt(packed, chunk, delivery).to))
+      return { from, to: Math.max(from, responseAt(chunk, delivery)) };
   }
   return signed < 0 ? { from, to: Infinity } : undefined;
 }
