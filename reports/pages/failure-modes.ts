@@ -155,7 +155,8 @@ function partText({ kind, of, node, errors }: FailureMode): string {
 }
 
 /** Names the single points of failure and the hard dependencies, and folds the other rows. */
-export function failureFindings({ failureModes, missing }: DesignResult): Remark[] {
+export function failureFindings(design: DesignResult): Remark[] {
+  const { failureModes, missing, missedAnyway = [] } = design;
   const remark = (label: string, text: string) => ({ label, text: `${text}.` });
   const critical = (...kinds: readonly FailureMode['kind'][]) =>
     listed(
@@ -166,6 +167,12 @@ export function failureFindings({ failureModes, missing }: DesignResult): Remark
   const folded = (label: string, modes: readonly FailureMode[]) =>
     modes.length === 0 ? [] : remark(label, modes.map(({ text }) => text).join('; '));
   return [
+    missedAnyway.length === 0
+      ? []
+      : remark(
+          'Missed without any failure',
+          `${listed(missedAnyway.map((text) => wordsOf(design, text)))}. The times of recovery and the next two lines concern only the rest of the SLO`,
+        ),
     remark('Single points of failure', critical('node lost', 'zone lost')),
     remark('Hard dependencies', critical('group unreachable')),
     folded(
@@ -188,14 +195,20 @@ export function worstFailureText(design: DesignResult): string {
         verdict === 'fail' &&
         (kind !== 'group unreachable' || lostWrites?.value || recovery_s?.value === null),
     ) ?? harmful[0];
-  const missing = harmful.filter(({ verdict }) => verdict === 'fail').length;
+  const { missedAnyway = [] } = design;
+  const isNew = ({ text, verdict }: FailureMode['expectations'][number]) =>
+    verdict === 'fail' && !missedAnyway.includes(text);
+  const missing = harmful.filter(({ verdict, expectations }) =>
+    missedAnyway.length === 0 ? verdict === 'fail' : expectations.some(isNew),
+  ).length;
+  const slo = missedAnyway.length === 0 ? 'the SLO' : 'the rest of the SLO';
   const { length } = design.failureModes;
   if (worst === undefined)
     return length === 0
       ? 'Not measured'
       : `None of the ${formatCount(length, 'simulated failure')} does harm`;
   const { text, length_s, errors, client, goodput, lostWrites, recovery_s, expectations } = worst;
-  const missed = expectations.find(({ verdict }) => verdict === 'fail');
+  const missed = expectations.find(isNew);
   const effects = [
     errors.value && `${failedShareText(errors.value)} requests of ${client} fail during that time`,
     !errors.value && goodput && `${goodput.of} does ${Math.round(100 * goodput.value!)} % of its usual work`,
@@ -204,15 +217,15 @@ export function worstFailureText(design: DesignResult): string {
     missed && !(errors.value && recovery_s) && `the design misses “${wordsOf(design, missed.text)}”`,
     recovery_s &&
       (recovery_s.value === null
-        ? 'the SLO does not hold again within the run'
-        : `the SLO holds again ${roughly(recovery_s.value)} after the failure began`),
+        ? `${slo} does not hold again within the run`
+        : `${slo} holds again ${roughly(recovery_s.value)} after the failure began`),
   ].filter((each) => typeof each === 'string');
   const others =
     worst === harmful[0] || worst.kind === 'group unreachable'
       ? ''
       : ', which include outages of whole groups';
   const subject = text.replace(/ (\S+)$/, ' is $1');
-  return `If ${subject} for ${timeText(length_s)}, ${listed(effects) || `the SLO is ${HELD[worst.verdict]}`}. The SLO is missed in ${missing} of ${formatCount(length, 'simulated failure')}${others}`;
+  return `If ${subject} for ${timeText(length_s)}, ${listed(effects) || `the SLO is ${HELD[worst.verdict]}`}. ${capital(slo)} is missed in ${missing} of ${formatCount(length, 'simulated failure')}${others}`;
 }
 
 /** A reader takes a share such as 99.995 % for an availability. */

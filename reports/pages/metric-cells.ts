@@ -51,7 +51,7 @@ export function measuredCell(row: Measured | undefined): Cell {
   return {
     text: shown,
     ...(shown !== text && { brief: `${text}*` }),
-    ...intervalOf({ unit, ciLow, ciHigh }),
+    ...(!row.isLowerBound && intervalOf({ unit, ciLow, ciHigh })),
   };
 }
 

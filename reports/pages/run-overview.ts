@@ -161,7 +161,10 @@ function intervalOf(expectation: ExpectationResult, later: string): Pick<Check, 
   const parts = [
     withLowerBound(format(value), metric),
     resource && ` of the ${resource}`,
-    format(ciLow) !== format(ciHigh) && ` (${joinedRange(format(ciLow), format(ciHigh))})`,
+    // The true value may lie far above the interval of a lower limit.
+    !metric.isLowerBound &&
+      format(ciLow) !== format(ciHigh) &&
+      ` (${joinedRange(format(ciLow), format(ciHigh))})`,
     variesByRun(metric) && expectation.verdict !== 'fail' && ` ${IN_MOST_RUNS}`,
     expectation.reason?.kind === 'backlog' && ' so far, and growing without bound',
     caveatText(expectation) + later,

@@ -6,8 +6,11 @@ import type { LoadedScenario, ScenarioFile } from '../scenario/source.js';
 import { examine } from './collapse/examine.js';
 import { type Trial, withTrial } from './collapse/trial.js';
 import { allTrialsOf, shortestSizeOf } from './collapse/triggers.js';
+import { SEEDS } from './evaluate/budget.js';
 import { withAdvice } from './explain/interventions/advise.js';
+import { createBench } from './explain/interventions/bench.js';
 import { breaksLoop } from './explain/interventions/candidate.js';
+import { seedsOf } from './run/simulate.js';
 import { runScenario } from './run-scenario.js';
 import type { Laboratory } from './search/limit/laboratory.js';
 
@@ -19,7 +22,7 @@ function outlasting(trial: Trial, { scenario }: Pick<LoadedScenario, 'scenario'>
 
 /**
  * Searches among the changes that break a loop. More capacity would only move the load at which the design is vulnerable.
- * No trigger may make the changed design collapse.
+ * No trigger may make the changed design collapse, and it must not fail at the load of the file.
  */
 export async function loopOf(lab: Laboratory, trial: Trial): Promise<Advised | undefined> {
   const { runner, load } = lab;
@@ -38,18 +41,22 @@ export async function loopOf(lab: Laboratory, trial: Trial): Promise<Advised | u
   const { advice = [], diagnosis } = (
     await withAdvice(ran.report, { source, settings, shown: ran.scenario }, runner, undefined, breaksLoop)
   ).result;
-  const survives = async (set: Readonly<Record<string, string>>) => {
-    const design = lab.designAt(
-      load,
-      Object.entries(set).map(([path, value]) => ({ path, value })),
-    );
+  const survives = async (changes: readonly Setting[]) => {
+    const design = lab.designAt(load, changes);
     for (const each of allTrialsOf(design)) {
       const found = await lab.run(design, examine(design, each));
       if (found === undefined || found.outcome === 'collapses') return false;
     }
     return true;
   };
+  // A trial checks only the recovery, and the SLO may need the retries that a remedy takes away.
+  const planned = { source: lab.source, settings: lab.settingsAt(Math.min(load, lab.stated)) };
+  const bench = createBench(planned, 'checking the SLO with a remedy', runner);
   const remedies = [];
-  for (const remedy of advice) if (await survives(remedy.set)) remedies.push(remedy);
+  for (const remedy of advice) {
+    const changes = Object.entries(remedy.set).map(([path, value]) => ({ path, value }));
+    const [calm] = await bench.observe([changes], seedsOf(lab.seed, SEEDS.min));
+    if (calm && calm.verdict !== 'fail' && (await survives(changes))) remedies.push(remedy);
+  }
   return { advice: remedies, diagnosis: diagnosis! };
 }

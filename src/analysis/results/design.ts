@@ -80,6 +80,9 @@ export const designResult = record('Output of foretell report for a scenario fil
   run: result,
   limit: limitResult.exactOptional(),
   failureModes: list('The failure modes, the most harmful first.', failureMode),
+  missedAnyway: texts(
+    'The objectives that the design misses without any fault. They count neither for `recovery_s` nor for `isCritical`.',
+  ).exactOptional(),
   missing: texts(
     'The parts of the document that were not completed, because of an interrupt or the time limit.',
   ),

@@ -158,7 +158,7 @@ function describe(
     return `Cause: a network with ${listed(network)}. On a reliable network without faults, ${symptom.absent} (seed ${seed}).`;
   if (faults.length === 0)
     return complete
-      ? `No fault is the cause: with seed ${seed}, this failure also occurs without faults.`
+      ? `No fault is the cause: with seed ${seed}, ${symptom.present} without faults too.`
       : `The cause is unknown: with seed ${seed}, the run without faults ended too early to decide.`;
   const [one, several] = network.length === 0 ? ['it', 'them'] : ['the fault', 'the faults'];
   const them = faults.length === 1 ? one : several;

@@ -37,8 +37,8 @@ export interface DesignOptions
   readonly advice: boolean;
 }
 
-type Parts = Pick<DesignResult, 'limit' | 'failureModes' | 'missing'>;
-type Capacity = Omit<Parts, 'failureModes'>;
+type Parts = Pick<DesignResult, 'limit' | 'failureModes' | 'missedAnyway' | 'missing'>;
+type Capacity = Pick<Parts, 'limit' | 'missing'>;
 
 const NO_MODES = { failureModes: [], missing: ['the failure modes'] };
 
@@ -83,10 +83,11 @@ export async function reportDesign(file: string, options: DesignOptions): Promis
     if (!runner.stopped) await output.write(versionOf(ran, partsOf(unknown)));
     // The parts take turns, so that a hard search cannot use up a time limit before any failure mode has run.
     const onModes = (soFar: typeof modes) => update(capacity, soFar);
+    const failed = ran.result.expectations.flatMap(({ text, verdict }) => (verdict === 'fail' ? text : []));
     await Promise.all([
       loadOf(loaded.scenario) &&
         capacityOf(source, betweenFailures(options, loaded), runner, update).then(update),
-      runFailureModes({ ...options, source, settings }, runner, onModes).then(onModes),
+      runFailureModes({ ...options, source, settings, failed }, runner, onModes).then(onModes),
     ]);
     return versionOf(ran, partsOf(capacity, modes));
   });

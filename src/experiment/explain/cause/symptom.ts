@@ -19,6 +19,8 @@ export interface Symptom {
   readonly text: string;
   /** A phrase that describes the absence of the symptom. It completes the sentence "without this fault, …". */
   readonly absent: string;
+  /** The same for its presence. */
+  readonly present: string;
   isIn(run: Findings): boolean;
 }
 
@@ -56,6 +58,7 @@ const isOfDetection = (expectation: Expectation) =>
 const OVERLOAD: Symptom = {
   text: 'a backlog keeps growing',
   absent: 'no backlog is found to keep growing',
+  present: 'a backlog keeps growing',
   isIn: ({ isOverloaded = false }) => isOverloaded,
 };
 
@@ -63,6 +66,7 @@ const OVERLOAD: Symptom = {
 const ofExpectation = (expectation: Expectation, index: number, original: Evaluation): Symptom => ({
   text: expectation.text,
   absent: `${expectation.text} does not fail`,
+  present: `${expectation.text} fails`,
   isIn(run) {
     const { verdict, checked, value } = run.evaluations[index]!;
     // An expectation about faults also fails when it has nothing to check. That does not count as the original failure.
@@ -79,6 +83,7 @@ function ofViolation(violation: ViolationRecord | undefined): Symptom | undefine
   return {
     text,
     absent: `${text} is not violated`,
+    present: `${text} is violated`,
     isIn: ({ violations }) =>
       violations.some(({ group, rule }) => group === violation.group && rule === violation.rule),
   };

@@ -10,7 +10,7 @@ import { LOST_WRITES } from '../../../model/data-loss.js';
 import { isCorrectness } from '../../../scenario/expectations/bounded.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
-import type { LoadedScenario, ScenarioFile } from '../../../scenario/source.js';
+import { ifMistake, type LoadedScenario, type ScenarioFile } from '../../../scenario/source.js';
 import { withTimes } from '../../../scenario/timing.js';
 import { slowestTimerOf } from '../../collapse/triggers.js';
 import { assumedIn } from '../../evaluate/assumed.js';
@@ -27,11 +27,13 @@ import { chooseTimes } from '../../verdict/horizon.js';
 import { checking, type Procedure, trialOf } from '../../verdict/trials.js';
 import { collectFinished, runProcedure, runVariant } from '../../verdict/variants.js';
 import { type Decision, decide, isElsewhere, type Question } from '../../verdict/verdict.js';
-import { type Mode, modesOf, settingsFor } from './list.js';
+import { type Mode, modesOf, objectivesOf, settingsFor } from './list.js';
 
 export interface FailureStudy extends Pick<SeedOptions, 'seed' | 'runs'> {
   readonly source: ScenarioFile;
   readonly settings: readonly Setting[];
+  /** The expectations that the file fails as it is. */
+  readonly failed: readonly string[];
 }
 
 const LENGTH: Duration = 30 * SECOND;
@@ -48,7 +50,7 @@ const STOPPING = { runsMax: RUNS_MAX, isScreening: true };
 const ADDED_ERRORS_MAX = 0.001;
 
 /** `missing` names the modes that have no result. */
-type Modes = Pick<DesignResult, 'failureModes' | 'missing'>;
+type Modes = Pick<DesignResult, 'failureModes' | 'missedAnyway' | 'missing'>;
 
 /** Modes are missing only after an interrupt. The listener receives the modes so far after each of them. */
 export async function runFailureModes(
@@ -59,6 +61,7 @@ export async function runFailureModes(
   const { source, settings } = study;
   const base = await source.load(settings);
   const modes = modesOf(base);
+  const missedAnyway = await missedWithoutFaults(study, base, runner).catch(ifMistake([]));
   const found = new Map<Mode, FailureMode>();
   const line = runner.progress({ label: source.file, runs: undefined });
   let runs = 0;
@@ -83,12 +86,15 @@ export async function runFailureModes(
   };
   const soFar = (): Modes => ({
     failureModes: modes.flatMap((mode) => found.get(mode) ?? []).sort(byHarm),
+    ...(missedAnyway.length > 0 && { missedAnyway }),
     missing: modes.flatMap((mode) => (found.has(mode) ? [] : mode.text)),
   });
   const waiting = modes.values();
   const work = async () => {
     for (const mode of waiting) {
-      const row = runner.stopped ? undefined : await runMode(mode, 1 / modes.length, study, base, shared);
+      const row = runner.stopped
+        ? undefined
+        : await runMode(mode, 1 / modes.length, { ...study, failed: missedAnyway }, base, shared);
       if (row === undefined) continue;
       found.set(mode, row);
       onMode?.(soFar());
@@ -96,6 +102,26 @@ export async function runFailureModes(
   };
   await Promise.all(numbersFrom(0, Math.max(2, executor.atOnce)).map(work)).finally(line.end);
   return soFar();
+}
+
+/** No failure is to blame for an objective that the intact design misses too. */
+async function missedWithoutFaults(
+  { source, settings, failed }: FailureStudy,
+  { scenario }: LoadedScenario,
+  runner: Runner,
+): Promise<readonly string[]> {
+  const suspects = objectivesOf(scenario).filter((text) => failed.includes(text));
+  if (suspects.length === 0 || scenario.faults.length === 0) return suspects;
+  const intact = source.loadAgain([
+    ...settings,
+    { path: 'faults', value: '[]' },
+    { path: 'expect', value: JSON.stringify(suspects) },
+  ]);
+  const point = { ...intact, name: `${source.file}: no failure` };
+  const found = await runProcedure(examine(point, seedsOf(scenario.seed, RUNS_MAX), {}), point, runner);
+  return (found?.decision.expectations ?? []).flatMap(({ text, verdict, checked }) =>
+    verdict === 'fail' && checked > 0 ? text : [],
+  );
 }
 
 const harmOf = (mode: FailureMode): number[] => [
@@ -154,7 +180,10 @@ async function lengthOf(
   );
 }
 
-/** @param share the fraction of the budget of all modes that this one may use */
+/**
+ * @param share the fraction of the budget of all modes that this one may use
+ * @param study its `failed` are those that fail without any fault
+ */
 async function runMode(
   mode: Mode,
   share: number,
@@ -185,7 +214,9 @@ async function runMode(
     runs: runs.length,
     period: periodOf(scenario),
     ...(Object.keys(followUp).length > 0 && { followUp }),
-    ...(runs.some(({ isAtGuard }) => isAtGuard) ? UNMEASURED : effectsOf(scenario, decision, runs)),
+    ...(runs.some(({ isAtGuard }) => isAtGuard)
+      ? UNMEASURED
+      : effectsOf(scenario, decision, runs, study.failed)),
     ...assumedIn(decision.shown.scenario, decision.shown.evaluator.runs),
     replay: runCommand(study.source.file, seeds[0]!, study.runs, flags),
   };
@@ -247,7 +278,12 @@ function commonErrorOf(reasons: readonly (readonly [string, number])[]): Pick<Fa
   return error === undefined ? {} : { error };
 }
 
-function effectsOf({ faults, expect, clients: groups }: Scenario, decision: Decision, runs: Runs) {
+function effectsOf(
+  { faults, expect, clients: groups }: Scenario,
+  decision: Decision,
+  runs: Runs,
+  missedAnyway: readonly string[],
+) {
   const { at, duration } = faults[0]!;
   const clients = [
     ...groupedBy(
@@ -268,7 +304,12 @@ function effectsOf({ faults, expect, clients: groups }: Scenario, decision: Deci
     (a, b) => b.added - a.added || (b.p99_ms.value ?? 0) - (a.p99_ms.value ?? 0),
   );
   const missed = expect.flatMap((each, i) =>
-    decision.expectations[i]!.verdict === 'fail' && !isCorrectness(each) && !isElsewhere(decision) ? i : [],
+    decision.expectations[i]!.verdict === 'fail' &&
+    !isCorrectness(each) &&
+    !isElsewhere(decision) &&
+    !missedAnyway.includes(each.text)
+      ? i
+      : [],
   );
   // Without a series of its own, a bound counts as restored when the system has recovered.
   const recoveries = runs
