@@ -33,6 +33,16 @@ describe('limit', () => {
     expect([down, recovered].map((text) => runCommand('run', text, '--no-advice').status)).toEqual([1, 0]);
   });
 
+  test('offers no remedy that takes away the retries which the SLO needs', () => {
+    const flaky = ['--set', 'nodes.s.params.operations=[wait exponential(100ms), fail 20%]'];
+    const { output, advice } = limit(...flaky, '--set', 'clients.c.arrivals=poisson(5/s)');
+    const paths = advice!.flatMap(({ set }) => Object.keys(set));
+    expect(output).toContain('vulnerable');
+    expect(paths).not.toContain('clients.c.budget');
+    // Two attempts leave 4 % of errors, and three leave 0.8 %.
+    expect(advice!.filter(({ set }) => Number(set['clients.c.attempts']) < 3)).toEqual([]);
+  });
+
   test('without retries, names the triggers that were survived, and estimates no time to a collapse', () => {
     const { output, shed, meanTimes } = limit('--set', 'clients.c.attempts=1', '--mean-time', '--no-advice');
     expect(output).toMatch(/it recovers from a spike to twice the load/);

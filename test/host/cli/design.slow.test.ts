@@ -66,6 +66,20 @@ test('a group with a fallback is no hard dependency, and its rows are folded', (
   expect(markdown).toContain('p90 latency of users below 400 ms');
 });
 
+test('an objective that the intact design misses makes no part a single point of failure', () => {
+  const objectives = 'expect=["p90(users) < 400ms", "p50(users) < 50ms"]';
+  const fault = 'faults=[{ at: 20s, for: 1s, pause: tips }]';
+  const options = ['--set', objectives, '--set', fault, '--json', '--no-advice', '--out', 'slow'];
+  const slow = designResult.parse(JSON.parse(foretell('report', 'shop.yaml', ...options).stdout));
+  const criticalIn = ({ failureModes }: DesignResult) =>
+    failureModes.flatMap(({ text, isCritical }) => (isCritical ? text : [])).sort();
+  expect([design.missedAnyway, slow.missedAnyway]).toEqual([undefined, ['p50(users) < 50ms']]);
+  expect(criticalIn(slow)).toEqual(criticalIn(design));
+  expect(readFileSync(join(folder, slow.files.markdown!), 'utf8')).toMatch(
+    /Missed without any failure:\*\* p50 latency of users/,
+  );
+}, 300_000);
+
 test('an interrupted search claims neither a headroom nor a bottleneck', () => {
   const { bottleneck: _, ...limit } = design.limit!;
   const stopped = { ...limit, interrupted: true as const, load: { ...limit.load!, held: 8 } };

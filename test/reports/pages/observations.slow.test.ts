@@ -63,7 +63,7 @@ describe('a load peak that overloads a service from 10 s to 20 s', () => {
 
   test('is diagnosed although an unrelated fault delays the overload', async () => {
     const { result, lines } = await run({ faults: [{ at: '9s', for: '4s', fail: 'a', share: '70%' }] });
-    expect(lines.Cause).toContain('No fault is the cause');
+    expect(lines.Cause).toMatch(/No fault is the cause: with seed \d+, \w+\(.* fails without faults too/);
     expect(valuesOf(result, 'b cores queue-max')![1]).toBeGreaterThan(100);
     expect(lines.Time).toMatch(/: 9[\d.]+ % queue for cores at b/);
   });
