@@ -1,5 +1,6 @@
 /** The family `streaming`: partitioned logs, consumer groups and stream processors. */
 import { defineFamily } from '../../src/plugin.js';
+import { consumerLowering, logLowering } from './compiled/unchanged.js';
 import { consumer } from './consumer.js';
 import { log } from './log.js';
 import { exactWindows, windowResults } from './plugin/exact-windows.js';
@@ -16,5 +17,6 @@ export const streaming = defineFamily({
   proposals: [morePartitions, promptRelay, useTransactions, shorterTransactions],
   warnings: [ineffectiveTransactions],
   observers: [windowResults],
+  lowerings: [logLowering, consumerLowering],
   products,
 });

@@ -37,6 +37,8 @@ export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'f
   readonly runsMin?: number;
   /** Whether to search for the causes and remedies of a failure. */
   readonly advice?: boolean;
+  /** The most remedies to confirm. Each needs a verdict of its own. */
+  readonly remediesMax?: number;
   /** Whether the verdict is that of the measured period alone. */
   readonly isReplay?: boolean;
   /** Receives an experiment after each of its runs. Its verdict is provisional. */
@@ -228,7 +230,12 @@ async function advise(
   // With measured inputs, a remedy is not confirmed before their uncertainty has been tested.
   const onRemedy = measuredInputs(scenario).length === 0 ? request.onRemedy : undefined;
   const onAdvice = onRemedy && ((soFar: Advised) => onRemedy(extended(outcome, soFar)));
-  const advised = await withAdvice(report, { ...design, onAdvice }, runner, shortHuntOf(design, runner));
+  const advised = await withAdvice(
+    report,
+    { ...design, onAdvice, remediesMax: request.remediesMax },
+    runner,
+    shortHuntOf(design, runner),
+  );
   const advice: Remedy[] = [];
   for (const remedy of advised.result.advice ?? [])
     advice.push(remedy.uncertainty ? await withOwnVerdict(remedy, design, request, runner) : remedy);

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { builtinFamilies } from '../../models/index.js';
+import { CEILING, ceilingOf } from '../../src/experiment/evaluate/budget.js';
 import { withClockListener } from '../../src/experiment/run/simulate/clock-listener.js';
 import { engineOf, soleRefusalOf } from '../../src/experiment/run/simulate/engine.js';
 import { simulate } from '../../src/experiment/run/simulate.js';
@@ -9,7 +10,7 @@ import type { Scenario } from '../../src/scenario/scenario.js';
 import { parsed } from '../support/evaluated.js';
 import { models } from '../support/small-scenario.js';
 import { compareEngines } from './difference.js';
-import { BALANCER, BROKER, CACHE, DATABASE, GATEWAY } from './systems.js';
+import { BALANCER, BROKER, CACHE, CONSUMER, DATABASE, GATEWAY, LOG, ORDER } from './systems.js';
 
 const TEXT = `
 duration: 1s
@@ -184,6 +185,23 @@ nodes:${nodes}`);
   });
 });
 
+test('a consumer, which runs unchanged, fills a compiled cache with the token of its miss', () => {
+  const read = parsed(`
+duration: 1s
+warmUp: 0s
+nodes:
+  events: { model: log }
+  worker: { model: consumer, params: { log: events, operations: [ call cache.read, if missing: [ call cache.fill ] ] } }
+  cache: { model: caching/cache, params: { start: cold } }
+clients: { users: { target: events, arrivals: constant(20/s), keys: uniform(2) } }`);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  expect(compareEngines(read.scenario, '1')).toMatchObject({
+    engine: { name: 'compiled' },
+    difference: undefined,
+  });
+  expect([ceilingOf(read.scenario), ceilingOf(scenarioWith())]).toEqual([CEILING.general, CEILING.compiled]);
+});
+
 test('the work of a handshake belongs to no trace in either engine', () => {
   const read = parsed(`
 duration: 500ms
@@ -242,6 +260,11 @@ test.each([
   ['database', DATABASE],
   ['traffic/gateway', { ...GATEWAY, upstream: [], limit: [], burst: [] }],
   ['messaging/queue', { ...BROKER, ...OF_CLUSTERS, consumers: [], maxDeliveries: [] }],
+  ['streaming/log', LOG],
+  [
+    'streaming/consumer',
+    { ...CONSUMER, ...Object.assign({}, ...ORDER), log: [], operations: [], maxDeliveries: [] },
+  ],
 ])('the generator has values for each parameter of %s that is accepted', (name, drawn) => {
   const lowering = builtinFamilies
     .flatMap(({ lowerings }) => lowerings)

@@ -152,7 +152,7 @@ const LIFECYCLE = some(
 );
 
 /** The parser removes those that do not fit together. */
-const ORDER = [
+export const ORDER = [
   { discipline: 'lifo' },
   { discipline: 'fair' },
   { discipline: 'fair', keyWeights: { hot: 3 } },
@@ -717,7 +717,147 @@ const replicatedDatabases = some(
   NETWORK,
 );
 
-export const FAMILIES = { systems, brokers, databases: replicatedDatabases };
+export const LOG = {
+  partitions: [2, 5],
+  topics: [{ events: 3, retries: 1, dead: 1 }],
+  partitioner: ['crc32'],
+  eventAge: ['5ms'],
+  retention: ['100ms'],
+  retentionSize: ['5KB'],
+  linger: ['0ms', '2ms'],
+  batchSize: ['2KB'],
+  recordSize: ['100B'],
+  throughput: ['1MB/s'],
+  batchCost: ['1ms'],
+  idempotence: [false],
+  replicas: [1, 2],
+  requiredAcks: ['0', '1'],
+  minInsyncReplicas: [2],
+  flushInterval: ['0s', '50ms'],
+  replicaLagTime: ['100ms'],
+  heartbeat: ['50ms'],
+  nodeTimeout: ['200ms'],
+  uncleanElection: [true],
+  leaderRebalance: ['300ms'],
+  flaw: ['kip-101'],
+};
+
+export const CONSUMER = {
+  like: ['librdkafka', 'librdkafka-flowing', 'kafkajs'],
+  subscribe: [['events']],
+  cores: FEW,
+  threads: [1, 4],
+  handlers: [2],
+  processBy: ['batch'],
+  assignor: ['round-robin', 'cooperative-sticky'],
+  staticMembership: [true],
+  sessionTimeout: ['300ms'],
+  heartbeat: ['50ms'],
+  heartbeats: ['between-records'],
+  maxPollInterval: ['200ms'],
+  pollTimeoutFactor: [2],
+  pollAfter: ['record'],
+  maxPollRecords: [1, 3],
+  fetchMaxWait: ['5ms'],
+  fetchAhead: ['by-broker', 'one-queue'],
+  commitOffsets: ['before-work', 'on-fetch', 'in-transaction'],
+  commitBy: ['record', 'timer'],
+  autoCommitInterval: ['50ms'],
+  autoOffsetReset: ['latest'],
+  isolationLevel: ['read-committed'],
+  transactionTimeout: ['100ms'],
+  backoff: ['5ms'],
+  retryTopics: [['retries']],
+  retryDelays: [['20ms']],
+  deadLetterTopic: ['dead'],
+  queueLimit: [0],
+};
+
+const STAGE = [...STORES, 'call leaf', 'call leaf', 'publish jobs', 'publish second'];
+const consumerOf = (log: string, calls: readonly string[]) =>
+  some(
+    {
+      model: ['consumer'],
+      count: FEW,
+      params: some(
+        { log: [log], operations: steps(calls), maxDeliveries: [2] },
+        { ...CONSUMER, order: ORDER },
+        8,
+      ).map(({ order, ...rest }: { order?: object }) => ({ ...rest, ...order })),
+    },
+    { calls: some({ ...STORE_POLICIES }), lifecycle: LIFECYCLE },
+  );
+
+/** A log and its consumers, which run unchanged, between compiled services, stores and a queue. */
+const pipelines = some(
+  {
+    ...RUN,
+    operations: [{ view: 'read', buy: 'write' }],
+    nodes: some({
+      lb: some({
+        model: ['load-balancer'],
+        params: some({ upstream: ['api', 'api', 'stream'] }, BALANCER, 12),
+      }),
+      api: service(['publish stream', 'publish stream', 'publish stream', 'call db.write'], {
+        stream: policy(),
+        db: STORE_POLICIES.db,
+      }),
+      stream: some({ model: ['log'], count: [1, 3], params: some({}, LOG, 5) }),
+      worker: consumerOf('stream', STAGE),
+      second: [{ model: 'log' }],
+      last: consumerOf('second', STORES),
+      jobs: some({ model: ['queue'], params: some({ consumers: ['leaf'], maxDeliveries: [3] }, QUEUE, 8) }),
+      leaf: service(['publish second', 'call db.write'], {}),
+      cache: some({ model: ['caching/cache'], params: some({ start: ['cold'] }, OF_STARTED_CACHE, 10) }),
+      db: some({ model: ['database'], count: FEW, params: some({}, DATABASE, 6) }),
+      hpa: [
+        undefined,
+        undefined,
+        {
+          model: 'autoscaler',
+          params: {
+            group: 'worker',
+            metric: 'backlog(worker)',
+            target: 3,
+            max: 4,
+            decisionInterval: '100ms',
+          },
+        },
+      ],
+    }),
+    clients: some({ users: clients(['lb', 'api', 'api', 'stream']) }),
+    faults: fc.oneof(
+      faultsOn(['api', 'stream/1', 'leader(stream)', 'worker', 'worker/1', 'leaf', 'primary(db)'], 2),
+      fc.array(fault, { maxLength: 2 }),
+    ),
+    expect: fc.subarray(
+      [
+        'lag(worker) < 1s',
+        'lag(last) < 1s outside faults',
+        'lag(jobs) < 1s',
+        'backlog(worker) < 100',
+        'p99(worker.done) < 1s in every 300ms',
+        'max(worker.partition-lag) < 100',
+        'mean(worker.redelivered) < 1%',
+        'max(worker.rebalances) < 3',
+        'max(worker.unassigned) < 1s',
+        'max(worker.blocked) < 1s',
+        'mean(stream.batch-size) > 1',
+        'max(stream.lost-writes) < 1',
+        'rpo(stream) < 1s',
+        'p99(users) < 50ms',
+      ],
+      { maxLength: 4 },
+    ),
+  },
+  {
+    network: some({ latency: ['0ms', '2ms', 'exponential(1ms)'] }, { loss: ['2%'] }, 2),
+    regions: [{ eu: { zones: 2 } }],
+    keyClasses: [{ hot: 'top(1)' }],
+  },
+);
+
+export const FAMILIES = { systems, brokers, pipelines, databases: replicatedDatabases };
 
 const REPAIRS_MAX = 40;
 

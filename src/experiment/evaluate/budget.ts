@@ -7,7 +7,7 @@
 import { cached } from '../../kernel/cached.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { engineOf } from '../run/simulate/engine.js';
+import { engineOf, loweringOf } from '../run/simulate/engine.js';
 
 /** The evidence for a pass of a statistical bound: this many seeds, and in all this many operations or as much work. */
 export const FLOOR = { seeds: 10, operations: 200_000, work: 2_000_000 } as const;
@@ -61,7 +61,9 @@ export const ceilingOf = cached((scenario: Scenario): number => {
     scenario.families.flatMap(({ models }) => models.map((each) => [each.name, each] as const)),
   );
   const isBuiltIn = scenario.nodes.every(({ model }) => models.has(model));
-  return effortOf(scenario) * CEILING[isBuiltIn ? engineOf(scenario, models, {}).name : 'general'];
+  const isFaster =
+    isBuiltIn && scenario.nodes.every(({ model }) => !loweringOf(scenario, models.get(model))?.keepsCeiling);
+  return effortOf(scenario) * CEILING[isFaster ? engineOf(scenario, models, {}).name : 'general'];
 });
 
 export const budgetOf = (part: keyof typeof BUDGET, scenario: Scenario): number =>

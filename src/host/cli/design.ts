@@ -70,7 +70,16 @@ export async function reportDesign(file: string, options: DesignOptions): Promis
     const ran = await runScenario(
       source,
       loaded,
-      { ...options, settings, follow: 'system', runsMin: SEEDS.min, onFailure: show, onStudy: show },
+      // The document names only the best remedy.
+      {
+        ...options,
+        settings,
+        follow: 'system',
+        runsMin: SEEDS.min,
+        remediesMax: 1,
+        onFailure: show,
+        onStudy: show,
+      },
       runner,
     );
     if (ran === undefined) return undefined;

@@ -37,7 +37,7 @@ const TOO_DEEP = `calls are nested more than ${DEPTH_MAX} deep, probably in a cy
 export class Calls implements Engine {
   readonly waiting = new Waiting<Attempt>();
   readonly ledger = new Ledger(this);
-  /** Set in a compiled run. It carries the requests that it can, and keeps the tokens of their calls itself. */
+  /** Set in a compiled run. It carries the requests that it can, and its nodes keep the tokens of their calls themselves. */
   carrier: Carrier | undefined = undefined;
   private readonly kernel: Kernel;
   /** Created by the first call that fails. */
@@ -462,7 +462,11 @@ export class Calls implements Engine {
     operation.over = true;
     if (operation.last !== undefined) this.abandon(operation);
     const { parent } = operation.outgoing;
-    if (response.tokens !== undefined && parent !== undefined && this.carrier === undefined)
+    if (
+      response.tokens !== undefined &&
+      parent !== undefined &&
+      this.carrier?.isCompiled(operation.edge.caller) !== true
+    )
       this.port.keepTokens(parent, response.tokens);
     operation.onResponse(response, operation);
   }

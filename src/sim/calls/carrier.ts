@@ -6,6 +6,8 @@ import type { NodeId } from '../../model/index.js';
 import type { Attempt } from './edge.js';
 
 export interface Carrier {
+  /** It is false for a node whose model runs unchanged. */
+  isCompiled(node: NodeId): boolean;
   /** The number of requests and branches that a compiled node has in progress. */
   tasksAt(node: NodeId): number;
   /** Sends the request of an attempt. Returns false if it must be sent as a message instead. */

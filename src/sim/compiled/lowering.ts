@@ -25,6 +25,8 @@ export interface Lowering {
   readonly calls?: readonly string[];
   /** Whether an expectation of the family can be checked, if observers see only the messages of models that run unchanged. */
   acceptsExpectation?(data: object): boolean;
+  /** Set if the model runs unchanged, and may do most of the work of a run. A verdict then keeps the budget of the general engine. */
+  readonly keepsCeiling?: true;
   /** Called for each group of a run. Without a result, the model runs unchanged, and its requests and replies travel as messages. */
   lower?(params: Settings, use: GroupUse): LoweredGroup | undefined;
 }

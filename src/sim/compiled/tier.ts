@@ -108,6 +108,10 @@ export class Tier implements Carrier {
     return this.servers[node]?.needsIdentity(op) ?? true;
   }
 
+  isCompiled(node: NodeId): boolean {
+    return this.servers[node] !== undefined;
+  }
+
   tasksAt(node: NodeId): number {
     return this.servers[node]?.tasks ?? 0;
   }

@@ -62,6 +62,7 @@ export interface Failing extends Editable {
   /** The scenario of the runs that the report shows. */
   readonly shown: Scenario;
   readonly onAdvice?: Listener['onAdvice'] | undefined;
+  readonly remediesMax?: number | undefined;
 }
 
 /** Adds causes and remedies to the report of a repairable failure. `isWanted` restricts the changes to try. */
@@ -85,7 +86,13 @@ export async function withAdvice(
   if (trials === undefined) return { ...report, result: { ...result, advice: [], diagnosis } };
   const candidates = candidatesOf(design).filter(isWanted);
   const { onAdvice } = design;
-  const advised = await searchRemedies(candidates, clues, trials, onAdvice && { onAdvice });
+  const advised = await searchRemedies(
+    candidates,
+    clues,
+    trials,
+    onAdvice && { onAdvice },
+    design.remediesMax,
+  );
   const [cause] = advised.diagnosis.causes;
   return {
     ...report,

@@ -118,6 +118,7 @@ export async function searchRemedies(
   clues: Clues,
   trials: Trials,
   listener?: Listener,
+  remediesMax = REMEDIES_MAX,
 ): Promise<Advised> {
   const isOutside = ({ factor }: Candidate) => factor.role === 'environment';
   const unloaded = await unloadedPath(candidates, clues, trials);
@@ -133,7 +134,7 @@ export async function searchRemedies(
   );
   let runsToFirst: number | undefined;
   const announce = listener && announcerFor(listener, trials.runs);
-  const tested = await testPassing(search, trials, {
+  const tested = await testPassing(search, trials, remediesMax, {
     passed() {
       runsToFirst ??= trials.runs();
     },
@@ -209,7 +210,12 @@ function withoutExtensions(sorted: readonly Tested[]): Tested[] {
 }
 
 /** Tests the variants that pass. If fresh seeds refute all of them, the search goes on. */
-async function testPassing(search: Search, trials: Trials, hooks: Hooks): Promise<Tested[]> {
+async function testPassing(
+  search: Search,
+  trials: Trials,
+  remediesMax: number,
+  hooks: Hooks,
+): Promise<Tested[]> {
   const tested: Tested[] = [];
   while (!tested.some((each) => isRemedy(each) || failsOnlyHunt(each))) {
     const passed = await nextPassing(search, trials, hooks.passed);
@@ -217,7 +223,7 @@ async function testPassing(search: Search, trials: Trials, hooks: Hooks): Promis
     for (const attempt of inOrderOfTesting(passed)) {
       const remedies = tested.filter(isRemedy);
       const allowed = remedies.length < 2 ? OVERDRAFT.first : OVERDRAFT.further;
-      if (remedies.length === REMEDIES_MAX || trials.spent() >= allowed) break;
+      if (remedies.length === remediesMax || trials.spent() >= allowed) break;
       if (!remedies.some(({ moves }) => isWithin(moves, attempt.moves)))
         tested.push(...(await test(attempt, search, trials)));
       hooks.tested(tested);

@@ -223,7 +223,8 @@ function* refusals(scenario: Scenario, models: Models): Iterable<string | false 
   const lowerings = new Map(
     scenario.nodes.map(({ name, model }) => [name, loweringOf(scenario, models.get(model))]),
   );
-  const used = [...lowerings.values()].filter((each) => each !== undefined);
+  // The step `publish` and the bound `lag` belong to the queue's family, but serve a log too.
+  const used = scenario.families.flatMap((family) => family.lowerings);
   for (const { name, model } of scenario.nodes) yield !lowerings.get(name) && `the model ${model}`;
   yield* under('', scenario, SCENARIO);
   yield* under('network.', scenario.network, withAny(LINK, 'zoneLatency', 'links'));
