@@ -55,8 +55,9 @@ export class Segment {
       key: bodies[2 * i]!,
       value: bodies[2 * i + 1]!,
       timestamp: numbers[at + 2]!,
+      // If V8 stored these as doubles, it would have to convert each new record to that layout.
       producer: numbers[at + 3]! | 0,
-      send: numbers[at + 4]!,
+      send: Math.trunc(numbers[at + 4]!),
     };
   }
 
