@@ -225,7 +225,11 @@ export function worstFailureText(design: DesignResult): string {
       ? ''
       : ', which include outages of whole groups';
   const subject = text.replace(/ (\S+)$/, ' is $1');
-  return `If ${subject} for ${timeText(length_s)}, ${listed(effects) || `the SLO is ${HELD[worst.verdict]}`}. ${capital(slo)} is missed in ${missing} of ${formatCount(length, 'simulated failure')}${others}`;
+  const count =
+    missedAnyway.length > 0 && expectations.every((each) => missedAnyway.includes(each.text))
+      ? 'The SLO is missed even without a failure'
+      : `${capital(slo)} is missed in ${missing} of ${formatCount(length, 'simulated failure')}${others}`;
+  return `If ${subject} for ${timeText(length_s)}, ${listed(effects) || `the SLO is ${HELD[worst.verdict]}`}. ${count}`;
 }
 
 /** A reader takes a share such as 99.995 % for an availability. */

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { designChapters } from '../../../reports/pages/design.js';
-import { failureTable } from '../../../reports/pages/failure-modes.js';
+import { failureTable, worstFailureText } from '../../../reports/pages/failure-modes.js';
 import { type DesignResult, designResult } from '../../../src/analysis/results/design.js';
 import { foretellIn } from '../../support/foretell.js';
 
@@ -79,6 +79,14 @@ test('an objective that the intact design misses makes no part a single point of
     /Missed without any failure:\*\* p50 latency of users/,
   );
 }, 300_000);
+
+test('failures are counted against the rest of the SLO only if there is a rest', () => {
+  const all = design.failureModes[0]!.expectations.map(({ text }) => text);
+  expect(worstFailureText({ ...design, missedAnyway: ['p50(users) < 50ms'] })).toMatch(
+    /The rest of the SLO is missed in \d+ of 11/,
+  );
+  expect(worstFailureText({ ...design, missedAnyway: all })).toMatch(/missed even without a failure$/);
+});
 
 test('an interrupted search claims neither a headroom nor a bottleneck', () => {
   const { bottleneck: _, ...limit } = design.limit!;

@@ -94,7 +94,7 @@ export async function runFailureModes(
     for (const mode of waiting) {
       const row = runner.stopped
         ? undefined
-        : await runMode(mode, 1 / modes.length, { ...study, failed: missedAnyway }, base, shared);
+        : await runMode(mode, 1 / modes.length, study, base, missedAnyway, shared);
       if (row === undefined) continue;
       found.set(mode, row);
       onMode?.(soFar());
@@ -180,15 +180,13 @@ async function lengthOf(
   );
 }
 
-/**
- * @param share the fraction of the budget of all modes that this one may use
- * @param study its `failed` are those that fail without any fault
- */
+/** @param share the fraction of the budget of all modes that this one may use */
 async function runMode(
   mode: Mode,
   share: number,
   study: FailureStudy,
   base: LoadedScenario,
+  missedAnyway: readonly string[],
   runner: Runner,
 ): Promise<FailureMode | undefined> {
   const length = await lengthOf(mode, study, base, runner);
@@ -216,7 +214,7 @@ async function runMode(
     ...(Object.keys(followUp).length > 0 && { followUp }),
     ...(runs.some(({ isAtGuard }) => isAtGuard)
       ? UNMEASURED
-      : effectsOf(scenario, decision, runs, study.failed)),
+      : effectsOf(scenario, decision, runs, missedAnyway)),
     ...assumedIn(decision.shown.scenario, decision.shown.evaluator.runs),
     replay: runCommand(study.source.file, seeds[0]!, study.runs, flags),
   };
