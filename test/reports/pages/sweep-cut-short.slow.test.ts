@@ -16,10 +16,11 @@ clients:
 expect: [ lag(jobs) < 1h ]`;
 
 test.each([
-  ['1,3', '· lag(jobs) < 1h holds at 2 of 2 points (1 only so far)'],
-  ['3,4', '✓ lag(jobs) < 1h'],
+  ['1,3', '1 of 2 points · p99(users) < 1s holds at 2 of 2 points (1 only so far)'],
+  ['3,4', '✓ 2 expectations hold at 2 of 2 points'],
 ])('with %s workers, the line is: %s', (counts, line) => {
-  const { output } = runCommand('sweep', TEXT, '--vary', `nodes.worker.count=${counts}`, '--runs', '3');
+  const text = TEXT.replace('< 1h', '< 1h, p99(users) < 1s');
+  const { output } = runCommand('sweep', text, '--vary', `nodes.worker.count=${counts}`, '--runs', '3');
   expect(output).toContain(line);
 });
 
