@@ -257,9 +257,13 @@ function printableData<Data>(data: Data, replacements?: ReadonlyMap<unknown, str
               .join(' and ')
           : value,
       );
-    if (Array.isArray(value)) return value.map(walk);
     if (typeof value !== 'object' || value === null) return value;
-    return Object.fromEntries(Object.entries(value).map(([key, inner]) => [printable(key), walk(inner)]));
+    if (Array.isArray(value)) return value.map(walk);
+    const copy: Record<string, unknown> = { ...value };
+    for (const key in copy) if (typeof copy[key] !== 'number') copy[key] = walk(copy[key]);
+    return Object.keys(copy).some((key) => printable(key) !== key)
+      ? Object.fromEntries(Object.entries(copy).map(([key, inner]) => [printable(key), inner]))
+      : copy;
   };
   return walk(data) as Data;
 }

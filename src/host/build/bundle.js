@@ -67,12 +67,21 @@ const YOUNG_OBJECTS = `import { setFlagsFromString } from 'node:v8';
 setFlagsFromString('--no-allocation-site-pretenuring');
 setFlagsFromString('--heap-growing-percent=80');`;
 
+/**
+ * With its defaults, Node 20 spends twice as much time on optimising a short command as in the optimised code. These flags make it
+ * optimise fewer functions, and inline less. Later versions do not have all of them.
+ */
+const FEWER_OPTIMISATIONS = `if (process.version.startsWith('v20.')) {
+  setFlagsFromString('--interrupt-budget=130000 --max-bytecode-size-for-early-opt=0');
+  setFlagsFromString('--max-inlined-bytecode-size-cumulative=500 --no-concurrent-osr --no-parallel-scavenge');
+}`;
+
 /** Generates the ES module that loads the chunk of an entry point. */
 function entryOf({ name, fileName, exports }) {
   const loader = "import { evaluate, useCache } from './code-cache.js';";
   const start = `${loader}\nuseCache('${name}');`;
   if (name === 'cli')
-    return `#!/usr/bin/env node\n${YOUNG_OBJECTS}\n${start}\nawait evaluate('${fileName}').finished;\n`;
+    return `#!/usr/bin/env node\n${YOUNG_OBJECTS}\n${FEWER_OPTIMISATIONS}\n${start}\nawait evaluate('${fileName}').finished;\n`;
   if (name === 'worker') return `${start}\nevaluate('${fileName}');\n`;
   const [imports, packages] =
     name === 'testing' ? ["import * as vitest from 'vitest';\n", ', { vitest }'] : ['', ''];

@@ -69,14 +69,14 @@ export interface Place {
 /** Adds the report's files, if requested. */
 export async function withReport(
   contents: Contents,
-  { report }: OutputOptions,
+  { report, png }: OutputOptions,
   render: (report: typeof import('../../../reports/pages/index.js')) => Promise<Report>,
 ): Promise<Contents> {
   if (!report) return contents;
   const draw = render.bind(undefined, await import('../../../reports/pages/index.js'));
   const [{ unoptimised }] = await Promise.all([
     import('./unoptimised.js'),
-    import('../../../reports/pages/png.js'),
+    png && import('../../../reports/pages/png.js'),
     import('../../../reports/pages/render.js').then(({ createRenderer }) => createRenderer()),
   ]);
   // Optimising Vega takes about as much CPU time as drawing the charts.

@@ -29,8 +29,9 @@ export class Roots {
     const { periods } = this;
     while (this.index < periods.length - 1 && now >= periods[this.index]!.to) this.index++;
     const period = periods[this.index]!;
-    if (now < period.from || now >= period.to) return undefined;
     const sampler = group.model === undefined && isExportable ? this.clients : this.background;
+    if (now < periods[0]!.from) sampler.skip();
+    if (now < period.from || now >= period.to) return undefined;
     const weight = sampler.weigh(group.name, f, now, period);
     const serial = isExportable ? this.exported?.choose() : undefined;
     return weight === 0 && serial === undefined ? undefined : { weight, serial };

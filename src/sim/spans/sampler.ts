@@ -11,7 +11,7 @@ import { put } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
 import type { SampledPeriod } from '../world/observer.js';
 
-/** A sampler chooses all operations until it has seen this many. */
+/** A sampler chooses all operations until it has seen this many, unless the rate of the warm-up shows that there will be more. */
 export const COMPLETE_UNTIL = 2000;
 /** After that, it chooses about this many in each cell if the load is steady, and at least `PER_KIND` of each kind. */
 const PER_CELL = 50;
@@ -44,6 +44,13 @@ export class Sampler {
   private readonly kinds = new Map<string, Map<string, Stratum>>();
   private from: Instant = 0;
   private to: Instant = 0;
+  private inWarmUp = 0;
+  private completeUntil = COMPLETE_UNTIL;
+
+  /** Counts an operation that begins before the first period. */
+  skip(): void {
+    this.inWarmUp++;
+  }
 
   /** Returns the number of operations that this one represents, or 0 if it is left out. `now` is in the period. */
   weigh(group: string, operation: string, now: Instant, period: SampledPeriod): number {
@@ -51,7 +58,7 @@ export class Sampler {
     const kinds = this.kinds.get(group) ?? put(this.kinds, group, new Map<string, Stratum>());
     const own = kinds.get(operation) ?? put(kinds, operation, new Stratum());
     const weight = Math.min(this.all.add() / PER_CELL, own.add() / PER_KIND);
-    if (weight <= 1 || this.all.seen <= COMPLETE_UNTIL) return 1;
+    if (weight <= 1 || this.all.seen <= this.completeUntil) return 1;
     own.draw += own.draw < 1 - GOLDEN ? GOLDEN : GOLDEN - 1;
     if (own.draw * weight < 1) return weight;
     this.isComplete = false;
@@ -59,6 +66,8 @@ export class Sampler {
   }
 
   private beginCell(now: Instant, period: SampledPeriod): void {
+    if (this.all.seen === 0 && this.inWarmUp * (period.to - period.from) > COMPLETE_UNTIL * period.from)
+      this.completeUntil = 0;
     const cell = cellAt(period, now);
     const from = Math.max(this.to, period.borders[cell]!);
     const to = period.borders[cell + 1]!;

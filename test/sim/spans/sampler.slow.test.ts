@@ -63,6 +63,18 @@ test('a short run is not sampled', () => {
   expect(followed({ a: station({}) }).sampled).toBeUndefined();
 });
 
+test.each([
+  [100, 1000],
+  [1000, 200],
+])('after a warm-up with %i operations, about %i of the next 1,000 are chosen', (inWarmUp, chosen) => {
+  const sampler = new Sampler();
+  const period = { ...createGrid({ warmUp: SECOND, duration: 11 * SECOND }), from: SECOND, to: 11 * SECOND };
+  for (let i = 0; i < inWarmUp; i++) sampler.skip();
+  const weights = Array.from({ length: 1000 }, (_, i) => sampler.weigh('a', 'read', SECOND + i, period));
+  expect(weights.filter((weight) => weight > 0).length / chosen).toBeCloseTo(1, 1);
+  expect(sumOf(weights) / 1000).toBeCloseTo(1, 1);
+});
+
 test('every cell has a small sample without a period, and a rare operation is always chosen', () => {
   const sampler = new Sampler();
   const period = { ...createGrid({ warmUp: 0, duration: 60 * SECOND }), from: 0, to: 60 * SECOND };
