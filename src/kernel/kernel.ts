@@ -247,6 +247,15 @@ export class Kernel {
     return true;
   }
 
+  /** Runs the event in a slot now, for a subclass that has kept its queue entry. Returns false if it was cancelled. */
+  protected runSlot(index: number): boolean {
+    const slot = this.slots[index]!;
+    const { what, a, b, payload } = slot;
+    this.release(slot);
+    if (what !== CANCELLED) this.handlers[what]!(a, b, payload);
+    return what !== CANCELLED;
+  }
+
   /** Number of queue entries: pending events, armed timers, and cancelled entries that are still in the queue. */
   get pending(): number {
     return this.queue.size + (this.nextWhat === CANCELLED ? 0 : 1);

@@ -59,8 +59,12 @@ export class Loop extends Kernel {
   private fittedEvents = 0;
   /** The events that fit into neither. */
   private readonly others = new Heap<Event>();
-  /** The kernel's own events, such as faults, health checks and the timers of the call engine. */
+  /** The kernel's timers, and those of its events that do not fit into the wheel, such as faults. */
   private readonly control: Heap<number>;
+  /** Stands for each slot of the kernel in the wheel. */
+  private readonly ofSlots = objectList<Action>();
+  /** Whether the kernel is posting an event that has an earlier place in the order of ties. */
+  private isReserved = false;
   /** Before this instant, nothing can happen but the events of the list and the wheel. */
   private horizon: Instant = Number.NEGATIVE_INFINITY;
   /** A cancelled event does not count. */
@@ -108,7 +112,39 @@ export class Loop extends Kernel {
     if (this.wheel.hasEventAt(at) || !this.wheel.add(event, at - this.now)) this.overflow(event);
   }
 
-  checkFrom(at: Instant): void {
+  /** Takes an entry of the kernel's queue. An even item is twice the index of a slot, and an odd one is a timer. */
+  enqueue(at: Instant, seq: number, item: number): void {
+    if ((item & 1) === 0 && this.isReserved === false) {
+      const event = this.ofSlot(item >> 1);
+      event.at = at;
+      event.seq = seq;
+      if (this.wheel.add(event, at - this.now)) return;
+    }
+    this.control.push(at, seq, item);
+    this.checkFrom(at);
+  }
+
+  private ofSlot(index: number): Action {
+    const { ofSlots } = this;
+    while (ofSlots.length <= index) ofSlots.push(new Action(this.runPosted.bind(this, ofSlots.length)));
+    return ofSlots[index]!;
+  }
+
+  private runPosted(slot: number): void {
+    this.flush();
+    if (this.runSlot(slot) === false) this.events--;
+  }
+
+  override reserve(): Kernel['post'] {
+    const post = super.reserve();
+    return (...event) => {
+      this.isReserved = true;
+      post(...event);
+      this.isReserved = false;
+    };
+  }
+
+  private checkFrom(at: Instant): void {
     if (at < this.horizon) this.horizon = at;
   }
 
@@ -263,8 +299,7 @@ class ControlQueue implements EventQueue {
   }
 
   push(at: Instant, seq: number, item: number): void {
-    this.heap.push(at, seq, item);
-    this.loop!.checkFrom(at);
+    this.loop!.enqueue(at, seq, item);
   }
 
   /** An event in one of the other queues may always be due. */
