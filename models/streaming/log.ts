@@ -121,7 +121,7 @@ export const log: Model<Log> = {
     return start(ctx);
   },
   before(state) {
-    if (state.acknowledged.length > 0) state.acknowledged.length = 0;
+    while (state.acknowledged.length > 0) state.acknowledged.pop();
     state.updated = undefined;
   },
   on: {

@@ -28,7 +28,7 @@ import {
 } from './check-delivery.js';
 import type { Flow } from './history-types.js';
 import { stepsOf } from './message-timeline.js';
-import { countOf, messageAt, packedWaitAt } from './observer/packed.js';
+import { countOf, messageAt, readWait } from './observer/packed.js';
 
 export interface LagCheckOptions extends DeliveryCheckOptions {
   readonly limit: Duration;
@@ -66,7 +66,8 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
   forEachWait((wait) => {
     count++;
     if (wait.to === Infinity) open++;
-    if (longest === undefined || lagOf(wait) > lagOf(longest)) longest = wait;
+    if (longest === undefined || lagOf(wait) > lagOf(longest))
+      longest = wait instanceof PackedWait ? wait.copy() : wait;
     if (!(wait instanceof PackedWait) && wait.to >= since && wait.to < Infinity && isGivenUp(wait.message))
       abandoned.push(wait);
   });
@@ -174,10 +175,14 @@ class Largest {
 class PackedWait implements Wait {
   constructor(
     private readonly flow: Flow,
-    private readonly position: number,
-    readonly from: Instant,
-    readonly to: Instant,
+    public position = 0,
+    public from: Instant = Number.NaN,
+    public to: Instant = Number.NaN,
   ) {}
+
+  copy(): PackedWait {
+    return new PackedWait(this.flow, this.position, this.from, this.to);
+  }
 
   get message(): MessageHistory {
     return messageAt(this.flow, this.position);
@@ -186,14 +191,16 @@ class PackedWait implements Wait {
 
 /**
  * Visits the waits, and then the confirmed messages that have disappeared. Those count as lost at the end of the run, unless a
- * node that is down may hold them.
+ * node that is down may hold them. All packed messages share one {@link PackedWait}, so a visitor must copy it to keep it.
  */
 function visitWaits(flow: Flow, endedAt: Instant, visit: (wait: Wait) => void): void {
   const missing: Wait[] = [];
+  const plain = new PackedWait(flow);
   for (let i = 0; i < countOf(flow); i++) {
-    const plain = packedWaitAt(flow, i);
-    if (plain !== undefined) {
-      visit(new PackedWait(flow, i, plain.from, plain.to > endedAt ? Infinity : plain.to));
+    if (readWait(flow, i, plain)) {
+      plain.position = i;
+      if (plain.to > endedAt) plain.to = Infinity;
+      visit(plain);
       continue;
     }
     const message = messageAt(flow, i);

@@ -298,7 +298,7 @@ export class Deliveries implements Observation<readonly Flow[]> {
     const route = packer.routeOf(this.numberOf(sender), this.numberOf(receiver));
     if (!fits(route, open, this.run.now(), this.position)) return false;
     const index = packedAt ?? packer.begin(request, this.topicOf(receiver, request));
-    packer.write(index, packedAt === undefined ? 0 : 1, route, open, this.now());
+    packer.write(index, packedAt === undefined ? 0 : 1, route, open, this.run.now(), this.position++);
     entries!.values[place] = index;
     this.open.remove(open);
     this.recycle(open);

@@ -163,17 +163,16 @@ export class Progress {
    */
   ended(pendingFrom: number, now: Instant, to: Recorder): void {
     const { view } = this;
-    const note = (offset: number, at: Instant | undefined) =>
-      to.measure(
-        'done',
-        offset < pendingFrom || at === undefined ? Infinity : Math.max(0, now - at),
-        this.messageAt(offset),
-      );
+    const note = (offset: number, publishedAt?: Instant) => {
+      const record = offset < view.start ? undefined : view.recordAt(offset);
+      const at = publishedAt ?? record?.timestamp;
+      const age = offset < pendingFrom || at === undefined ? Infinity : Math.max(0, now - at);
+      to.measure('done', age, { message: record?.id ?? Number.NaN });
+    };
     for (const [offset, publishedAt] of this.unfinished) note(offset, publishedAt);
     if (this.newest >= 0) note(this.newest, this.newestAt);
     for (let offset = this.fresh; offset < view.highWatermark; offset++)
-      if (!this.isHidden(offset))
-        note(offset, offset < view.start ? undefined : view.recordAt(offset)?.timestamp);
+      if (!this.isHidden(offset)) note(offset);
     if (this.revokedAt !== undefined) to.measure('unassigned', now - this.revokedAt);
     if (this.blockedAt !== undefined) to.measure('blocked', now - this.blockedAt);
   }

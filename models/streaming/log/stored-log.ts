@@ -39,13 +39,13 @@ export class StoredLog {
 
   /** The batches from the one that contains `offset` up to `end`. It stops after `recordsMax` records. */
   read(offset: number, end: number, recordsMax: number): Batch[] {
-    const found: Batch[] = [];
-    for (let i = this.indexOf(offset); i < this.batches.length; i++) {
-      const batch = this.batchAt(i)!;
+    const first = this.indexOf(offset);
+    let next = first;
+    for (; next < this.batches.length; next++) {
+      const batch = this.batchAt(next)!;
       if (endOf(batch) > end || batch.offset - offset >= recordsMax) break;
-      found.push(batch);
     }
-    return found;
+    return this.batches.slice(first, next) as Batch[];
   }
 
   /** Returns the latest epoch in this log that is at most `epoch`, and the offset at which that epoch ends. */
@@ -75,7 +75,9 @@ export class StoredLog {
     const kept = this.indexOf((this.batches[this.indexOf(offset)]?.offset ?? this.end) - 1);
     const removed = this.batches.splice(0, kept);
     this.start = this.batches[0]?.offset ?? this.start;
-    return removed.flatMap((each) => (each instanceof Segment ? each.unpack() : each));
+    return removed.some((each) => each instanceof Segment)
+      ? removed.flatMap((each) => (each instanceof Segment ? each.unpack() : each))
+      : (removed as Batch[]);
   }
 
   /** Empties the log, which then continues at `offset`. */

@@ -24,11 +24,6 @@ export interface Dispatcher {
 }
 
 /** One direction of the connection. Messages arrive in the order in which they were sent. */
-interface Direction {
-  readonly pipe: Pipe;
-  readonly last: { at: number };
-}
-
 /** A request on its way. The object is used again. */
 class Trip {
   readonly arrival = new Action(this.arrive.bind(this), true);
@@ -44,8 +39,8 @@ class Trip {
 
 export class Courier implements Sender {
   readonly from: NodeId;
-  private readonly there: Direction;
-  private readonly back: Direction;
+  private readonly there: Pipe;
+  private readonly back: Pipe;
   private flow: FlowRecorder | undefined = undefined;
   private free: Trip | undefined = undefined;
 
@@ -55,14 +50,10 @@ export class Courier implements Sender {
     private readonly receiver: Node,
     private readonly dispatcher: Dispatcher,
   ) {
-    const { pipes, network } = tier.world;
-    const directionOf = (from: Node, to: Node) => ({
-      pipe: pipes!.pipe(from.id, to.id),
-      last: network.lastArrivalOf(from.id, to.id),
-    });
+    const { pipes } = tier.world;
     this.from = sender.id;
-    this.there = directionOf(sender, receiver);
-    this.back = directionOf(receiver, sender);
+    this.there = pipes!.pipe(sender.id, receiver.id);
+    this.back = pipes!.pipe(receiver.id, sender.id);
   }
 
   /** No two requests may have the same id. */
@@ -117,14 +108,14 @@ export class Courier implements Sender {
     this.tier.recycle(request);
   }
 
-  private isDisturbed({ pipe }: Direction): boolean {
+  private isDisturbed(pipe: Pipe): boolean {
     return pipe.blocked !== undefined || this.tier.mayDisturb(pipe.from, pipe.to);
   }
 
-  private carry({ pipe, last }: Direction, event: Event): void {
+  private carry({ from, to, last }: Pipe, event: Event): void {
     const { loop, network } = this.tier;
     network.sent++;
-    last.at = Math.max(loop.now + network.latency(pipe.from, pipe.to), last.at + 1);
+    last.at = Math.max(loop.now + network.latency(from, to), last.at + 1);
     loop.afterLatency(last.at - loop.now, event);
   }
 }

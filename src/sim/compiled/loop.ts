@@ -126,13 +126,15 @@ export class Loop extends Kernel {
 
   private ofSlot(index: number): Action {
     const { ofSlots } = this;
-    while (ofSlots.length <= index) ofSlots.push(new Action(this.runPosted.bind(this, ofSlots.length)));
+    while (ofSlots.length <= index) ofSlots.push(this.actionOf(ofSlots.length));
     return ofSlots[index]!;
   }
 
-  private runPosted(slot: number): void {
-    this.flush();
-    if (this.runSlot(slot) === false) this.events--;
+  private actionOf(slot: number): Action {
+    return new Action(() => {
+      this.flush();
+      if (this.runSlot(slot) === false) this.events--;
+    });
   }
 
   override reserve(): Kernel['post'] {

@@ -18,6 +18,7 @@ import type { Balance } from '../../model/monitor.js';
 import { RESET } from '../calls/engine.js';
 import type { Topology } from '../places/regions.js';
 import { compileDraw, type DrawFactory } from './draw.js';
+import type { Pipe } from './pipes.js';
 import { Sender } from './sender.js';
 import type { Transfers } from './wire/transfers.js';
 
@@ -250,8 +251,19 @@ export class Network {
    * Sends a message over a connection, which never reorders, corrupts or duplicates it. Returns true if the message was
    * sent, false if it was lost, or the rule that holds it.
    */
-  sendInOrder(from: NodeId, to: NodeId, message: Message, mayBeLost: boolean): boolean | Rule {
+  sendInOrder(
+    { from, to, last }: Pick<Pipe, 'from' | 'to' | 'last'>,
+    message: Message,
+    mayBeLost: boolean,
+  ): boolean | Rule {
     this.sent++;
+    if (this.always >= 0 && this.rules.length === 0 && this.overrides.length === 0 && !this.transfers) {
+      const { kernel, deliver } = this.port;
+      last.at = Math.max(kernel.now + this.always + this.distance(from, to), last.at + 1);
+      this.port.trace?.(from, to, message, last.at, 'delivered');
+      kernel.post(last.at, deliver, to, from, message);
+      return true;
+    }
     for (const rule of this.rules) {
       if (rule.action === 'copy' || !rule.blocks(this.identityOf(from), this.identityOf(to), message))
         continue;

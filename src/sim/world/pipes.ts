@@ -6,7 +6,7 @@
  * the partition lasted.
  */
 import { put } from '../../kernel/collect.js';
-import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
+import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { ConnectionEvent, Message, NodeId, Received } from '../../model/message.js';
 import type { WorldCore } from './core.js';
 import type { Rule } from './network.js';
@@ -24,6 +24,8 @@ export interface Pipe {
   /** The messages that await retransmission: a lost or held message, followed by all later messages. */
   blocked: Message[] | undefined;
   pause: Duration;
+  /** See `Network.lastArrivalOf`. */
+  readonly last: { at: Instant };
 }
 
 export class Pipes {
@@ -61,7 +63,7 @@ export class Pipes {
     if (pipe === undefined) return false;
     if (pipe.blocked !== undefined) pipe.blocked.push(message);
     else {
-      const sent = this.world.network.sendInOrder(from, to, message, true);
+      const sent = this.world.network.sendInOrder(pipe, message, true);
       if (sent !== true) this.wait(pipe, [message], sent || PAUSE_MIN);
     }
     return true;
@@ -91,7 +93,7 @@ export class Pipes {
   private retransmit(pipe: Pipe, blocked: unknown): void {
     if (pipe.blocked !== blocked) return;
     for (const [i, message] of pipe.blocked!.entries()) {
-      const sent = this.world.network.sendInOrder(pipe.from, pipe.to, message, i === 0);
+      const sent = this.world.network.sendInOrder(pipe, message, i === 0);
       if (sent === true) continue;
       const pause = i > 0 ? PAUSE_MIN : Math.min(PAUSE_MAX, 2 * pipe.pause);
       this.wait(pipe, pipe.blocked!.slice(i), sent || pause);
@@ -116,6 +118,9 @@ export class Pipes {
 
   pipe(from: NodeId, to: NodeId): Pipe {
     const pipes = this.pipes.get(from) ?? put(this.pipes, from, new Map<NodeId, Pipe>());
-    return pipes.get(to) ?? put(pipes, to, { from, to, watched: false, blocked: undefined, pause: 0 });
+    const known = pipes.get(to);
+    if (known !== undefined) return known;
+    const last = this.world.network.lastArrivalOf(from, to);
+    return put(pipes, to, { from, to, watched: false, blocked: undefined, pause: 0, last });
   }
 }

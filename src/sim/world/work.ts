@@ -50,7 +50,7 @@ export class Work {
   /** Such work that is in progress, by its id. */
   private readonly open = new Map<number, { readonly node: Node; readonly count: number }>();
   /** The work whose result a fault replaces by a reset, with that fault's error. */
-  private readonly reset = new WeakMap<Request, string>();
+  private reset: WeakMap<Request, string> | undefined = undefined;
 
   /** The uptime and the requests of each node, by its id. */
   private readonly gauges: (Gauge | undefined)[] = [];
@@ -118,6 +118,7 @@ export class Work {
     this.began(node, request, request.items ?? 1);
     if (by === undefined) return undefined;
     if (by.failure.kind !== 'reset') return { ok: false, status: 'failed', error: by.error };
+    this.reset ??= new WeakMap();
     this.reset.set(request, by.error);
     return undefined;
   }
@@ -125,7 +126,7 @@ export class Work {
   /** Implements `ctx.end`. */
   endOwn(node: Node, request: Request, given: CallResult): CallResult {
     const { spans, observers, lineage } = this.world;
-    const error = this.reset.get(request);
+    const error = this.reset?.get(request);
     const result: CallResult =
       error === undefined ? given : { ok: false, status: 'unknown', error: unknownOutcome(error) };
     const status = outcomeOf(request, result.ok ? 'ok' : result.status === 'failed' ? 'fail' : result.status);

@@ -59,7 +59,7 @@ export class Packer {
     const room = Math.max(1, deliveries.length);
     const index = this.begin({ key, value }, topics?.[0], room === 1 ? packedAt : undefined, room);
     for (const [i, { sent, response }] of transfers.entries())
-      this.write(index, i, routes[i]!, sent, response!);
+      this.write(index, i, routes[i]!, sent, response!.at, response!.position);
     return index;
   }
 
@@ -75,13 +75,20 @@ export class Packer {
   }
 
   /** Adds the publish, whose number is 0, or the next delivery. It must {@link fits | fit}. */
-  write(index: number, number: number, route: number, sent: Moment, response: Moment): void {
+  write(
+    index: number,
+    number: number,
+    route: number,
+    sent: Moment,
+    respondedAt: Instant,
+    position: number,
+  ): void {
     const chunk = chunkOf(this.data, index);
     const at = (index % CHUNK) + HEAD + number * TRANSFER;
     if (number > 0) chunk[index % CHUNK]!++;
-    chunk[at] = route * DURATION_MAX + (response.at - sent.at);
+    chunk[at] = route * DURATION_MAX + (respondedAt - sent.at);
     chunk[at + 1] = sent.at;
-    chunk[at + 2] = sent.position * POSITIONS_MAX + response.position;
+    chunk[at + 2] = sent.position * POSITIONS_MAX + position;
   }
 
   isDelivered(index: number): boolean {
@@ -173,20 +180,22 @@ export function isDeliveredOnlyTo(nodes: ReadonlySet<string>, packed: Packed, in
   return true;
 }
 
-/** The period in the backlog, if the message at this position is packed, and is acknowledged or still held. */
-export function packedWaitAt({ packed }: Flow, position: number): { from: number; to: number } | undefined {
+/** Writes the period in the backlog to `wait`. Returns false unless the message at this position is packed, and is acknowledged or still held. */
+export function readWait({ packed }: Flow, position: number, wait: { from: Instant; to: Instant }): boolean {
   const signed = packed?.order[position] ?? NOT_PACKED;
-  if (packed === undefined || signed >= NOT_PACKED) return undefined;
+  if (packed === undefined || signed >= NOT_PACKED) return false;
   const index = signed < 0 ? ~signed : signed;
   const chunk = chunkOf(packed, index);
   const at = index % CHUNK;
-  const from = chunk[at + HEAD + 1]!;
+  wait.from = chunk[at + HEAD + 1]!;
+  wait.to = Infinity;
   for (let i = 1; i <= lowOf(chunk[at]!, DELIVERIES_MAX); i++) {
     const delivery = at + HEAD + i * TRANSFER;
-    if (packed.consumers.has(routeAt(packed, chunk, delivery).to))
-      return { from, to: Math.max(from, responseAt(chunk, delivery)) };
+    if (!packed.consumers.has(routeAt(packed, chunk, delivery).to)) continue;
+    wait.to = Math.max(wait.from, responseAt(chunk, delivery));
+    return true;
   }
-  return signed < 0 ? { from, to: Infinity } : undefined;
+  return signed < 0;
 }
 
 export const countOf = ({ messages, packed }: Flow): number => (packed?.order ?? messages).length;
