@@ -60,8 +60,10 @@ export const withoutUsers = ({ users: _, ...arrivals }: Daily): Daily => arrival
 
 /** The rate at an instant of the run, in operations per second. */
 export function dailyRate(arrivals: Daily, at: Instant): number {
-  const { mean, peak } = arrivals;
-  const days = daysAfterPeak(arrivals, at);
+  return rateAfterPeak(daysAfterPeak(arrivals, at), arrivals.peak, arrivals.mean);
+}
+
+function rateAfterPeak(days: number, peak: number, mean = 1): number {
   const sine = sin(Math.PI * (days - Math.round(days)));
   return (mean * peak) / (1 + (peak * peak - 1) * sine * sine);
 }
@@ -85,16 +87,55 @@ function trafficUntil(days: number, peak: number): number {
   return whole + atan2(peak * sin(angle), cos(angle)) / Math.PI;
 }
 
+/** The pieces of a day's traffic for each unit of `peak`. With this many, the error of an arrival is below a nanosecond. */
+const PIECES = 4096;
+
+/**
+ * The inverse of {@link trafficUntil}, by cubic Hermite interpolation. The closed form would take a tenth of the time of a request.
+ * The fields describe the latest piece.
+ */
+class Inverse {
+  private readonly pieces: number;
+  private piece = Number.NaN;
+  private start = Number.NaN;
+  private slope = Number.NaN;
+  private square = Number.NaN;
+  private cube = Number.NaN;
+
+  constructor(private readonly peak: number) {
+    this.pieces = PIECES * Math.ceil(peak);
+  }
+
+  daysFor(traffic: number): number {
+    const place = traffic * this.pieces;
+    if (Math.floor(place) !== this.piece) this.fit(Math.floor(place));
+    const x = place - this.piece;
+    return this.start + x * (this.slope + x * (this.square + x * this.cube));
+  }
+
+  private fit(piece: number): void {
+    const { pieces, peak } = this;
+    const endSlope = rateAfterPeak((piece + 1) / pieces, 1 / peak) / pieces;
+    this.piece = piece;
+    this.start = trafficUntil(piece / pieces, 1 / peak);
+    this.slope = rateAfterPeak(piece / pieces, 1 / peak) / pieces;
+    const rise = trafficUntil((piece + 1) / pieces, 1 / peak) - this.start;
+    this.square = 3 * rise - 2 * this.slope - endSlope;
+    this.cube = this.slope + endSlope - 2 * rise;
+  }
+}
+
 /** Inverts the integral of the rate (Law, Simulation Modeling and Analysis, 5th ed., §8.6.2). */
 function next(arrivals: Daily, draw: Stream): NextArrival {
   const { mean, peak, day = DAY } = arrivals;
   const perDay = (mean * day) / SECOND;
   const origin = daysAfterPeak(arrivals, 0);
+  const inverse = new Inverse(peak);
   let traffic: number | undefined;
   return (previous) => {
     traffic ??= trafficUntil(daysAfterPeak(arrivals, previous), peak);
     traffic -= log1p(-draw()) / perDay;
-    return Math.max(previous, Math.round((trafficUntil(traffic, 1 / peak) - origin) * day));
+    return Math.max(previous, Math.round((inverse.daysFor(traffic) - origin) * day));
   };
 }
 

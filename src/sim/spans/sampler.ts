@@ -30,6 +30,11 @@ class Stratum {
   /** The number in the current cell, if the rate of the previous cell continues. */
   expected = 0;
 
+  constructor(
+    readonly group?: string,
+    readonly operation?: string,
+  ) {}
+
   /** Counts an operation, and returns an estimate of the number in its cell. */
   add(): number {
     this.seen++;
@@ -42,6 +47,7 @@ export class Sampler {
   isComplete = true;
   private readonly all = new Stratum();
   private readonly kinds = new Map<string, Map<string, Stratum>>();
+  private last = this.all;
   private from: Instant = 0;
   private to: Instant = 0;
   private inWarmUp = 0;
@@ -55,14 +61,20 @@ export class Sampler {
   /** Returns the number of operations that this one represents, or 0 if it is left out. `now` is in the period. */
   weigh(group: string, operation: string, now: Instant, period: SampledPeriod): number {
     if (now >= this.to) this.beginCell(now, period);
-    const kinds = this.kinds.get(group) ?? put(this.kinds, group, new Map<string, Stratum>());
-    const own = kinds.get(operation) ?? put(kinds, operation, new Stratum());
+    if (group !== this.last.group || operation !== this.last.operation)
+      this.last = this.kindOf(group, operation);
+    const own = this.last;
     const weight = Math.min(this.all.add() / PER_CELL, own.add() / PER_KIND);
     if (weight <= 1 || this.all.seen <= this.completeUntil) return 1;
     own.draw += own.draw < 1 - GOLDEN ? GOLDEN : GOLDEN - 1;
     if (own.draw * weight < 1) return weight;
     this.isComplete = false;
     return 0;
+  }
+
+  private kindOf(group: string, operation: string): Stratum {
+    const kinds = this.kinds.get(group) ?? put(this.kinds, group, new Map<string, Stratum>());
+    return kinds.get(operation) ?? put(kinds, operation, new Stratum(group, operation));
   }
 
   private beginCell(now: Instant, period: SampledPeriod): void {

@@ -44,6 +44,23 @@ describe.each([1, 1.5, 3, 20])('with a peak factor of %d', (peak) => {
     expect(Math.min(...rates)).toBeCloseTo(500 / peak, 6);
   });
 
+  test('each arrival of a real day is within a nanosecond of the closed form', () => {
+    const perDay = 20_000;
+    const next = openLoop({ ...arrivals, mean: perDay / 86_400, at: 0, day: DAY }, () => 1 - Math.exp(-1));
+    let error = 0;
+    let traffic = 0;
+    for (let i = 0, at = 0; i < perDay - 1; i++) {
+      at = next(at)!;
+      traffic += 1 / perDay;
+      const angle = Math.PI * traffic;
+      error = Math.max(
+        error,
+        Math.abs(at - (DAY * Math.atan2(Math.sin(angle) / peak, Math.cos(angle))) / Math.PI),
+      );
+    }
+    expect(error).toBeLessThan(1.5);
+  });
+
   test('the arrivals follow the rate in every hour of two days', () => {
     const next = openLoop(arrivals, createStreams('1').named('arrivals'));
     const counts = new Array<number>(48).fill(0);
