@@ -23,7 +23,6 @@ export interface Dispatcher {
   replied(reply: Reply): void;
 }
 
-/** One direction of the connection. Messages arrive in the order in which they were sent. */
 /** A request on its way. The object is used again. */
 class Trip {
   readonly arrival = new Action(this.arrive.bind(this), true);

@@ -4,7 +4,13 @@ import type { SampledPeriod } from '../world/observer.js';
 import type { WorldView } from '../world/options.js';
 import type { Sample } from './sample.js';
 import { Sampler } from './sampler.js';
-import type { Choice } from './span.js';
+import { type Choice, UNWEIGHTED } from './span.js';
+
+/**
+ * The first operations of a warm-up are traced too, and count for nothing. V8 would otherwise optimise the path of a request
+ * without its spans, and start again when the warm-up ends.
+ */
+const REHEARSED = 50;
 
 export class Roots {
   /** Clients have their own sample, which frequent background work cannot displace. */
@@ -30,7 +36,7 @@ export class Roots {
     while (this.index < periods.length - 1 && now >= periods[this.index]!.to) this.index++;
     const period = periods[this.index]!;
     const sampler = group.model === undefined && isExportable ? this.clients : this.background;
-    if (now < periods[0]!.from) sampler.skip();
+    if (now < periods[0]!.from && sampler.skip() <= REHEARSED) return UNWEIGHTED;
     if (now < period.from || now >= period.to) return undefined;
     const weight = sampler.weigh(group.name, f, now, period);
     const serial = isExportable ? this.exported?.choose() : undefined;

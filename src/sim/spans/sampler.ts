@@ -53,9 +53,9 @@ export class Sampler {
   private inWarmUp = 0;
   private completeUntil = COMPLETE_UNTIL;
 
-  /** Counts an operation that begins before the first period. */
-  skip(): void {
-    this.inWarmUp++;
+  /** Counts an operation that begins before the first period, and returns the number so far. */
+  skip(): number {
+    return ++this.inWarmUp;
   }
 
   /** Returns the number of operations that this one represents, or 0 if it is left out. `now` is in the period. */

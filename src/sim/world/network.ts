@@ -18,7 +18,6 @@ import type { Balance } from '../../model/monitor.js';
 import { RESET } from '../calls/engine.js';
 import type { Topology } from '../places/regions.js';
 import { compileDraw, type DrawFactory } from './draw.js';
-import type { Pipe } from './pipes.js';
 import { Sender } from './sender.js';
 import type { Transfers } from './wire/transfers.js';
 
@@ -56,6 +55,14 @@ export interface Override {
 
 /** The link for a pair of nodes; `undefined` if the rule does not apply. */
 export type LinkRule = (from: NodeId, to: NodeId) => CompiledLink | undefined;
+
+/** One direction of a connection. */
+export interface Direction {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** See `Network.lastArrivalOf`. */
+  readonly last: { at: Instant };
+}
 
 export type Fate = 'delivered' | 'partition' | 'held' | 'loss' | 'corrupt' | 'down';
 
@@ -251,11 +258,7 @@ export class Network {
    * Sends a message over a connection, which never reorders, corrupts or duplicates it. Returns true if the message was
    * sent, false if it was lost, or the rule that holds it.
    */
-  sendInOrder(
-    { from, to, last }: Pick<Pipe, 'from' | 'to' | 'last'>,
-    message: Message,
-    mayBeLost: boolean,
-  ): boolean | Rule {
+  sendInOrder({ from, to, last }: Direction, message: Message, mayBeLost: boolean): boolean | Rule {
     this.sent++;
     if (this.always >= 0 && this.rules.length === 0 && this.overrides.length === 0 && !this.transfers) {
       const { kernel, deliver } = this.port;

@@ -6,26 +6,21 @@
  * the partition lasted.
  */
 import { put } from '../../kernel/collect.js';
-import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
+import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { ConnectionEvent, Message, NodeId, Received } from '../../model/message.js';
 import type { WorldCore } from './core.js';
-import type { Rule } from './network.js';
+import type { Direction, Rule } from './network.js';
 import type { Node } from './node.js';
 
 const PAUSE_MIN: Duration = 200 * MILLISECOND;
 const PAUSE_MAX: Duration = 120 * SECOND;
 
-/** One direction of a connection. */
-export interface Pipe {
-  readonly from: NodeId;
-  readonly to: NodeId;
+export interface Pipe extends Direction {
   /** Whether the receiver has called `connect`. If so, it is notified with `connected` and `disconnected` messages. */
   watched: boolean;
   /** The messages that await retransmission: a lost or held message, followed by all later messages. */
   blocked: Message[] | undefined;
   pause: Duration;
-  /** See `Network.lastArrivalOf`. */
-  readonly last: { at: Instant };
 }
 
 export class Pipes {

@@ -68,9 +68,13 @@ test.each([
   [1000, 200],
 ])('after a warm-up with %i operations, about %i of the next 1,000 are chosen', (inWarmUp, chosen) => {
   const sampler = new Sampler();
-  const period = { ...createGrid({ warmUp: SECOND, duration: 11 * SECOND }), from: SECOND, to: 11 * SECOND };
+  const period = {
+    ...createGrid({ warmUp: 1 * SECOND, duration: 11 * SECOND }),
+    from: 1 * SECOND,
+    to: 11 * SECOND,
+  };
   for (let i = 0; i < inWarmUp; i++) sampler.skip();
-  const weights = Array.from({ length: 1000 }, (_, i) => sampler.weigh('a', 'read', SECOND + i, period));
+  const weights = Array.from({ length: 1000 }, (_, i) => sampler.weigh('a', 'read', period.from + i, period));
   expect(weights.filter((weight) => weight > 0).length / chosen).toBeCloseTo(1, 1);
   expect(sumOf(weights) / 1000).toBeCloseTo(1, 1);
 });
