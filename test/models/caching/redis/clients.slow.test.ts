@@ -11,8 +11,8 @@ const ioredis = (name: string) => `import { Redis } from '${name}';
   const redis = new Redis({ host: 'cache' }).on('error', () => {});
   const send = (...words) => redis.call(...words);`;
 const CLIENTS = {
-  'ioredis 5': ioredis('ioredis'),
-  'ioredis 6': ioredis('ioredis-6'),
+  'ioredis 5': ioredis('ioredis-5'),
+  'ioredis 6': ioredis('ioredis'),
   'node-redis': `import { createClient } from 'redis';
     const redis = await createClient({ url: 'redis://cache:6379' }).on('error', () => {}).connect();
     const send = (...words) => redis.sendCommand(words);`,
@@ -23,7 +23,7 @@ function sending(
   steps: readonly (string | number | string[])[],
   cache = '',
   faults = '',
-  client = CLIENTS['ioredis 5'],
+  client = CLIENTS['ioredis 6'],
 ) {
   const code = `${client}
     for (const step of JSON.parse(process.env.STEPS))
