@@ -34,7 +34,7 @@ export async function bundleRuntime() {
     format: 'iife',
     globalName: 'runtime',
     platform: 'browser',
-    target: 'es2022',
+    target: 'node26',
     minifyWhitespace: true,
     legalComments: 'none',
     write: false,

@@ -33,8 +33,6 @@ export interface Bundle {
 /** A file with this suffix holds a {@link Bundle} as JSON. */
 export const BUNDLE_SUFFIX = '.foretell-bundle.json';
 
-const ONLY_WITH_PREFIX = ['node:sea', 'node:sqlite', 'node:test', 'node:test/reporters'];
-
 /** Stands for `import.meta` until {@link withLocations} replaces it. */
 const META = '__foretell_meta';
 
@@ -46,7 +44,7 @@ const OPTIONS: BuildOptions = {
   platform: 'node',
   format: 'esm',
   // A fixed target gives the same code with every version of Node.
-  target: 'node20',
+  target: 'node26',
   outfile: 'program.js',
   sourcemap: 'external',
   sourcesContent: false,
@@ -170,7 +168,7 @@ function withMetadata(given: BuildOptions): BuildResult {
 /** Builds again until the bundle has all modules that are loaded through `createRequire`. Each runs on first use. */
 function withRequired(buildSync: (options: BuildOptions) => BuildResult, given: BuildOptions) {
   let last = { options: given, result: buildSync(given) };
-  for (let known = 0; ; ) {
+  for (let known = 0; ;) {
     const { text } = last.result.outputFiles!.find(({ path }) => path.endsWith('.js'))!;
     const found = requiredIn(text, given.absWorkingDir!);
     if (found.length <= known) return last;
@@ -235,7 +233,7 @@ function withoutMissing(
 /** Replaces each of Node's modules by a call of the runtime. The synchronous API of esbuild has no plugins. */
 const aliases = (): Record<string, string> =>
   Object.fromEntries(
-    [...builtinModules, ...ONLY_WITH_PREFIX].flatMap((name) => {
+    builtinModules.flatMap((name) => {
       const bare = name.replace('node:', '');
       const module = `data:text/javascript,module.exports=__builtin('${bare}')`;
       return [...new Set([name, `node:${bare}`])].map((each) => [each, module]);

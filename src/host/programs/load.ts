@@ -13,7 +13,8 @@ import { type Bundle, bundleOf } from './bundle.js';
 import { openPackages } from './packages.js';
 import { Process } from './process.js';
 import { createWatch } from './realm.js';
-import { PROGRAM_FILE, Stacks } from './stacks.js';
+import { PROGRAM_FILE } from './runtime/host.js';
+import { Stacks } from './stacks.js';
 
 /** Returns the model, or an error message. */
 export function loadProgram({ path, url }: ModuleFile): AnyModel | string {
@@ -44,6 +45,7 @@ const programOf = cached((bundle: Bundle): Program => {
     script: compile(source),
     stacks: new Stacks(bundle),
     packages: openPackages(bundle.packages),
+    namesTemporal: bundle.code.includes('Temporal'),
   };
   const hash = createHash('sha256').update(bundle.code).digest('hex').slice(0, 12);
   return {

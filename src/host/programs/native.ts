@@ -28,6 +28,22 @@ export function parsedUrl(text: string): Readonly<URL> {
   return urls.get(text) ?? put(urls, text, new URL(text));
 }
 
+/** The declarations of Node lack the class of legacy URLs. */
+export interface LegacyUrl extends url.Url {
+  parse(text: string, parsesQuery?: boolean, slashesDenoteHost?: boolean): LegacyUrl;
+  resolveObject(relative: LegacyUrl): LegacyUrl;
+}
+const { Url } = url as unknown as { Url: new () => LegacyUrl };
+const parse: LegacyUrl['parse'] = (...args) => new Url().parse(...args);
+
+/** Node's own functions would print a deprecation warning in the output of the command. */
+const legacyUrl = {
+  parse,
+  format: (given: string | url.UrlObject) => url.format(typeof given === 'string' ? parse(given) : given),
+  resolve: (from: string, to: string) =>
+    url.format(parse(from, false, true).resolveObject(parse(to, false, true))),
+};
+
 export const native = {
   parsedUrl,
   http: { parserOf, bytesOf, dateOf, methods, STATUS_CODES },
@@ -48,6 +64,7 @@ export const native = {
   path: posix,
   querystring,
   url,
+  legacyUrl,
   util,
   createHash,
   createHmac,

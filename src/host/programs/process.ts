@@ -40,6 +40,7 @@ export interface Code {
   readonly script: Script;
   readonly stacks: Stacks;
   readonly packages: LookUp;
+  readonly namesTemporal: boolean;
 }
 
 /** The time that Node takes to start. Some libraries treat a `performance.now()` of 0 as missing. */
@@ -54,6 +55,7 @@ export class Process implements RunningProgram, Host {
   readonly entry: string;
   readonly missing: readonly string[];
   readonly located: readonly string[];
+  readonly namesTemporal: boolean;
   readonly files: FileView;
   readonly disk: HostDisk;
   readonly client: HttpClient;
@@ -83,6 +85,7 @@ export class Process implements RunningProgram, Host {
     this.entry = code.bundle.entry;
     this.missing = code.bundle.missing;
     this.located = code.bundle.located;
+    this.namesTemporal = code.namesTemporal;
     this.files = new FileView(files, code.packages);
     const fire = (id: number) => this.turn((guest) => guest.fire(id));
     this.timers = new Timers(machine, fire);

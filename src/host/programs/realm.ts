@@ -4,7 +4,6 @@
  * The context is not a security boundary. It separates module state, globals and promises, so that the simulator can
  * run all the promise callbacks of an event synchronously.
  */
-import { executionAsyncId } from 'node:async_hooks';
 import { readFileSync } from 'node:fs';
 import vm from 'node:vm';
 import type { Program } from '../../model/program.js';
@@ -92,18 +91,19 @@ let watching: vm.Context | undefined;
 /**
  * Returns a function that calls `work`, and aborts it after the time limit. Each call starts a thread, so it is too slow
  * for single events. A program that has been aborted once gets less time, because a command may run it several times.
+ *
+ * If other code in the process has enabled `async_hooks.createHook`, aborting a promise callback makes Node end the
+ * process. Node has no way to leave the asynchronous context of that callback.
  */
 export function createWatch(timeout = TIME_LIMIT_MS.usual): Program['watch'] {
   return (work) => {
     watching ??= vm.createContext();
     watching.work = work;
-    const asyncId = executionAsyncId();
     try {
       return WORK.runInContext(watching, { ...QUIET, timeout });
     } catch (error) {
       if ((error as NodeJS.ErrnoException | undefined)?.code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
       if (process.emit === intercept) process.emit = emit;
-      unwindTo(asyncId);
       stopWatchingPromises();
       stores.current = undefined;
       timeout = TIME_LIMIT_MS.afterAbort;
@@ -112,18 +112,4 @@ export function createWatch(timeout = TIME_LIMIT_MS.usual): Program['watch'] {
       watching.work = undefined;
     }
   };
-}
-
-type AsyncWrap = { popAsyncContext(asyncId: number): boolean };
-
-/**
- * Leaves the asynchronous contexts that aborted work has entered. Node 20.20 ends the process if one of them remains.
- * They exist only if other code in the process uses `async_hooks`, and Node has no documented way to leave them.
- * Node 24 has no way at all, but its `AsyncLocalStorage` no longer creates them.
- */
-export function unwindTo(asyncId: number): void {
-  if (executionAsyncId() === asyncId) return;
-  const hooks = (process as unknown as { binding(name: string): AsyncWrap }).binding('async_wrap');
-  for (let hasMore = true; hasMore && executionAsyncId() !== asyncId; )
-    hasMore = hooks.popAsyncContext(executionAsyncId());
 }

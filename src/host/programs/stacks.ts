@@ -1,9 +1,7 @@
 /** Maps the stack traces of a program to its source files. Frames of the runtime and of the simulator are left out. */
 import { SourceMap, type SourceMapping } from 'node:module';
 import type { Bundle } from './bundle.js';
-
-/** The file name of every program's script. */
-export const PROGRAM_FILE = 'foretell:program';
+import { PROGRAM_FILE } from './runtime/host.js';
 
 const FRAMES_MAX = 10;
 

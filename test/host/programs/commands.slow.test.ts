@@ -65,6 +65,23 @@ test('the time zone and the locale of the machine have no effect', () => {
   for (const locale of ['tr_TR.UTF-8', 'sv_SE.UTF-8']) expect(digests('Pacific/Chatham', locale)).toBe(usual);
 });
 
+test('Temporal.Now follows the simulated clock', () => {
+  const { printed } = run('{ duration: 2s, nodes: { web: { code: ./now.mjs } } }', {
+    'now.mjs': `await new Promise((resolve) => setTimeout(resolve, 1500));
+      for (const name of Object.getOwnPropertyNames(Temporal.Now).sort()) console.log(name, String(Temporal.Now[name]()));
+      console.log(String(Temporal.Now.plainDateTimeISO('America/New_York')));`,
+  });
+  expect(printed).toEqual([
+    'instant 2025-01-01T00:00:01.5Z',
+    'plainDateISO 2025-01-01',
+    'plainDateTimeISO 2025-01-01T00:00:01.5',
+    'plainTimeISO 00:00:01.5',
+    'timeZoneId UTC',
+    'zonedDateTimeISO 2025-01-01T00:00:01.5+00:00[UTC]',
+    '2024-12-31T19:00:01.5',
+  ]);
+});
+
 test("a fleet's worker runs the bundles without the sources", async () => {
   const { scenario, models, modelFiles } = await openScenario(UNRULY).load();
   const there = createModuleFolder();

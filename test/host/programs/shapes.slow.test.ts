@@ -19,9 +19,6 @@ const MODULES = [...[...TABLE.matchAll(/^ {2}'?(\w[\w/]*)/gm)].map(([, name]) =>
   (name) => !MOSTLY_STUBS.includes(name),
 );
 
-/** The list is complete for the oldest supported version. Later versions add exports, and remove some. */
-const IS_OLDEST = process.versions.node.startsWith('20.');
-
 /** Describes the modules after running `change`. */
 function shapesFrom(run: (suite: string) => unknown, name: string, change = ''): Shapes {
   write({
@@ -34,8 +31,7 @@ function shapesFrom(run: (suite: string) => unknown, name: string, change = ''):
 const nodes = once(() => shapesFrom(real, 'real'));
 const differences = once(() => differencesOf(shapesFrom(simulated, 'unchanged'), nodes()));
 
-const isUnexpected = ([path, kind]: readonly [string, string]) =>
-  DELIBERATE.get(path) !== kind && (IS_OLDEST || !/^(stub|missing$|extra$)/.test(kind));
+const isUnexpected = ([path, kind]: readonly [string, string]) => DELIBERATE.get(path) !== kind;
 
 test('every difference from Node is deliberate', () => {
   expect(MODULES).toEqual(expect.arrayContaining(['assert', 'stream', 'stream/web', 'util/types']));
@@ -43,7 +39,7 @@ test('every difference from Node is deliberate', () => {
   expect(differences().filter(isUnexpected)).toEqual([]);
 });
 
-test.runIf(IS_OLDEST)('every deliberate difference exists', () => {
+test('every deliberate difference exists', () => {
   const found = new Map(differences());
   expect([...DELIBERATE.keys()].filter((path) => !found.has(path))).toEqual([]);
 });
@@ -75,5 +71,5 @@ test('the comparison notices each kind of planted difference, and only those', (
     'os.arch': 'stub',
     'os.planted': 'extra',
   });
-  expect(planted.filter(isUnexpected)).toHaveLength(IS_OLDEST ? 9 : 5);
+  expect(planted.filter(isUnexpected)).toHaveLength(9);
 });

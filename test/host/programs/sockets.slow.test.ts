@@ -16,10 +16,7 @@ test('timeouts, back-pressure and unusual requests have the effects that they ha
   expect(differences('sockets').join('\n')).toBe('');
 });
 
-// The simulated `node:http` follows Node 20. Node 24 emits other events when a request is destroyed after its response.
-const options = { timeout: 600_000, skip: !process.version.startsWith('v20.') };
-
-test(`${SEEDS} random programs for each module emit the events of Node 20`, options, () => {
+test(`${SEEDS} random programs for each module emit the events of Node`, { timeout: 600_000 }, () => {
   expect(differences(randomSuite(String(SEEDS))).join('\n')).toBe('');
 });
 

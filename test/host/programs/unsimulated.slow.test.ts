@@ -1,5 +1,4 @@
 /** Whatever the simulator cannot reproduce ends the run as inconclusive, and never as a pass or a failure. */
-import { execFileSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -50,6 +49,9 @@ test.each([
   ['Hash.on', "createHash('md5').on('data', () => {})", "import { createHash } from 'node:crypto';"],
   ['process.stdin.on', "process.stdin.on('data', () => {})", ''],
   ['events.captureRejections', 'events.captureRejections = true', "import events from 'node:events';"],
+  ['Temporal by a computed name', "globalThis[['Tem', 'poral'].join('')].Now.instant()", ''],
+  ['navigator.locks.request', "await navigator.locks.request('a', () => {})", ''],
+  ['URLPattern', "new URLPattern({ pathname: '/:key' })", ''],
   ['an endless loop', 'for (const end = Date.now() + 1; Date.now() < end; );', ''],
   ['an endless loop', 'const again = () => process.nextTick(again); again()', ''],
 ])('%s ends the run and names the call site: %s', (name, code, imports) => {
@@ -97,6 +99,15 @@ test.each([
     'web.ts': `import http from 'node:http'; import net from 'node:net'; ${code}`,
   });
   expect([record.aborted, record.violations]).toEqual([aborted, []]);
+});
+
+test('an upgrade request with a body ends the run', () => {
+  const { record } = run('{ duration: 300ms, nodes: { web: { code: ./web.ts } } }', {
+    'web.ts': `import http from 'node:http';
+      http.createServer().on('upgrade', () => {}).listen(80);
+      http.request('http://web', { method: 'POST', headers: { connection: 'upgrade', upgrade: 'a' } }).end('body');`,
+  });
+  expect(record.stopped).toContain('web uses an upgrade request with a body, which is not simulated');
 });
 
 test("the adapter's own request object ends the run", () => {
@@ -173,19 +184,3 @@ test.each([
   expect(before.violations).not.toEqual([]);
   expect(logged(healthy).record).toMatchObject({ digest: before.digest, violations: before.violations });
 });
-
-test.skipIf(Number.parseInt(process.versions.node, 10) > 22)(
-  'asynchronous contexts that were not left are unwound',
-  () => {
-    const script = `
-    import { executionAsyncId } from 'node:async_hooks';
-    import { unwindTo } from '${new URL('../../../dist/src/host/programs/realm.js', import.meta.url)}';
-    const before = executionAsyncId();
-    for (const id of [1, 2]) process.binding('async_wrap').pushAsyncContext(before + id, before);
-    const entered = executionAsyncId();
-    unwindTo(before);
-    console.log(entered - before, executionAsyncId() - before);`;
-    const options = ['--no-deprecation', '--input-type=module', '--eval', script];
-    expect(execFileSync(process.execPath, options, { encoding: 'utf8' })).toBe('2 0\n');
-  },
-);

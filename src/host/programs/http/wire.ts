@@ -31,7 +31,7 @@ export interface Receiver {
 
 /** Takes over a connection that changes to another protocol. */
 export interface Upgrade {
-  /** Whether HTTP ends after this head. */
+  /** Whether HTTP ends after this head. It is asked before the receiver gets the head. */
   accepts(head: Head): boolean;
   /** Receives the bytes that arrived together with that head. The parser must not be used again. */
   begin(rest: string): void;
@@ -68,7 +68,7 @@ export function parserOf(type: Kind, receiver: Receiver, hasNoBody = false): Par
       const isFirst = parser === undefined && !hasNoBody;
       const text = isFirst ? bytes.slice(0, bytes.indexOf('\r\n\r\n') + 4) : '';
       const known = isFirst ? heads.get(text) : undefined;
-      if (known?.length === bytes.length && !receiver.upgrade?.accepts(known.head)) {
+      if (known?.length === bytes.length && !known.head.isUpgrade && !receiver.upgrade?.accepts(known.head)) {
         receiver.head(known.head);
         receiver.body(bytes.slice(text.length));
         receiver.complete();

@@ -38,6 +38,9 @@ const streamOf = (bytes: Uint8Array): Stream =>
     },
   });
 
+const decoded = (stream: Stream): ReadableStream<string> =>
+  stream.pipeThrough(new TextDecoderStream() as never);
+
 export async function readAll(stream: Stream): Promise<Uint8Array> {
   const parts = [];
   for await (const part of stream) {
@@ -72,6 +75,10 @@ export class Blob {
 
   stream(): Stream {
     return streamOf(this.#bytes.slice());
+  }
+
+  textStream(): ReadableStream<string> {
+    return decoded(this.stream());
   }
 
   async text(): Promise<string> {
@@ -170,6 +177,11 @@ export abstract class Body {
 
   text(): Promise<string> {
     return this.#read(textIn);
+  }
+
+  textStream(): ReadableStream<string> {
+    const source = take(this) ?? '';
+    return decoded(isStream(source) ? source : streamOf(bytesIn(source)));
   }
 
   json(): Promise<unknown> {

@@ -60,7 +60,7 @@ export const stubs = (owner: string, names: string) =>
   Object.fromEntries(names.split(/\s+/).map((name) => [name, stub(`${owner}.${name}`)]));
 
 /** The methods that Node's duplex streams add to those of an `EventEmitter`. */
-export const STREAM_METHODS = `asIndexedPairs compose cork destroy drop end every filter find flatMap forEach isPaused iterator map pause pipe
+export const STREAM_METHODS = `compose cork destroy drop end every filter find flatMap forEach isPaused iterator map pause pipe
   push read reduce resume setDefaultEncoding setEncoding some take toArray uncork unpipe unshift wrap write`;
 
 export const EMITTER_METHODS = `addListener emit eventNames getMaxListeners listenerCount listeners off on once prependListener

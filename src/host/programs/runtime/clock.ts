@@ -1,5 +1,6 @@
 /** Clocks, and a time zone and locale that do not depend on the machine: UTC and en-US. */
-import { countCall, define, defineLazy, system } from './border.js';
+/// <reference lib="esnext.temporal" />
+import { countCall, define, defineLazy, stub, system, unsupported } from './border.js';
 
 const RealDate = Date;
 const { parse: realParse, UTC } = RealDate;
@@ -39,6 +40,12 @@ const LOCALE = 'en-US';
 const orDefault = (locale: unknown) =>
   locale === undefined || (Array.isArray(locale) && locale.length === 0) ? LOCALE : locale;
 
+/** An option that is `undefined` also means the default time zone. */
+const withZone = (options: unknown) => ({
+  ...(options as object),
+  timeZone: (options as Intl.DateTimeFormatOptions | undefined)?.timeZone ?? 'UTC',
+});
+
 /** Returns the date and the time in the format of `Date.prototype.toString`. */
 function textsOf(date: Date): readonly string[] {
   const [weekday = '', day, month, year, time] = date.toUTCString().split(' ');
@@ -47,11 +54,11 @@ function textsOf(date: Date): readonly string[] {
 }
 
 /** Supplies the default locale to a method whose argument at `index` is the locale. */
-function localise(prototype: object, name: string, index: number, defaults?: object): void {
+function localise(prototype: object, name: string, index: number, inUtc = false): void {
   const real = Reflect.get(prototype, name);
   Reflect.set(prototype, name, function (this: unknown, ...args: unknown[]) {
     args[index] = orDefault(args[index]);
-    if (defaults !== undefined) args[1] = { ...defaults, ...(args[1] as object) };
+    if (inUtc) args[1] = withZone(args[1]);
     return Reflect.apply(real, this, args);
   });
 }
@@ -73,7 +80,7 @@ function localisedIntl(intl: typeof Intl): typeof Intl {
     if (real.supportedLocalesOf === undefined) continue;
     const complete = ([locale, options]: unknown[]) => [
       orDefault(locale),
-      real === DateTimeFormat ? { timeZone: 'UTC', ...(options as object) } : options,
+      real === DateTimeFormat ? withZone(options) : options,
     ];
     const wrapped = new Proxy(real, {
       apply: (target, self, args) => Reflect.apply(target, self, complete(args)),
@@ -82,6 +89,44 @@ function localisedIntl(intl: typeof Intl): typeof Intl {
     define(intl, { [name]: wrapped });
   }
   return intl;
+}
+
+const TEMPORAL_TYPES = [
+  'Duration',
+  'Instant',
+  'PlainDate',
+  'PlainDateTime',
+  'PlainMonthDay',
+  'PlainTime',
+  'PlainYearMonth',
+  'ZonedDateTime',
+] as const;
+
+function installTemporal(): void {
+  const instant = () => Temporal.Instant.fromEpochMilliseconds(now());
+  const zoned = (zone: Temporal.TimeZoneLike = 'UTC') => instant().toZonedDateTimeISO(zone);
+  define(Temporal.Now, {
+    instant,
+    timeZoneId: () => 'UTC',
+    zonedDateTimeISO: zoned,
+    plainDateTimeISO: (zone?: Temporal.TimeZoneLike) => zoned(zone).toPlainDateTime(),
+    plainDateISO: (zone?: Temporal.TimeZoneLike) => zoned(zone).toPlainDate(),
+    plainTimeISO: (zone?: Temporal.TimeZoneLike) => zoned(zone).toPlainTime(),
+  });
+  // A `ZonedDateTime` has its own time zone, and rejects the option.
+  for (const name of TEMPORAL_TYPES)
+    localise(Temporal[name].prototype, 'toLocaleString', 0, name !== 'ZonedDateTime');
+}
+
+/**
+ * V8 creates `Temporal` when one of these two properties is read or redefined, which takes about half as long as
+ * creating the context. Deleting them avoids that cost for the programs that do not need it.
+ */
+function removeTemporal(): void {
+  Reflect.deleteProperty(globalThis, 'Temporal');
+  Reflect.deleteProperty(RealDate.prototype, 'toTemporalInstant');
+  defineLazy(globalThis, 'Temporal', () => unsupported('Temporal by a computed name'));
+  define(RealDate.prototype, { toTemporalInstant: stub('toTemporalInstant by a computed name') });
 }
 
 export function installClock(): void {
@@ -106,7 +151,7 @@ export function installClock(): void {
     },
   });
   for (const name of ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'])
-    localise(prototype, name, 0, { timeZone: 'UTC' });
+    localise(prototype, name, 0, true);
   localise(Number.prototype, 'toLocaleString', 0);
   localise(BigInt.prototype, 'toLocaleString', 0);
   localise(String.prototype, 'localeCompare', 1);
@@ -116,6 +161,8 @@ export function installClock(): void {
   define(globalThis, { Date: SimulatedDate });
   const intl = Intl;
   defineLazy(globalThis, 'Intl', () => localisedIntl(intl));
+  if (system.namesTemporal) installTemporal();
+  else removeTemporal();
 }
 
 /** Nanoseconds since the process started. */

@@ -1,6 +1,6 @@
 /** Installs Node's globals in the context, and replaces those parts of JavaScript that depend on the real world. */
 import { Blob, streams } from './body.js';
-import { atBorder, define, defineLazy, native, stub, system } from './border.js';
+import { atBorder, define, defineLazy, native, stub, stubs, system } from './border.js';
 import { installClock } from './clock.js';
 import { AbortController, AbortSignal, CustomEvent, DOMException, Event, EventTarget } from './events.js';
 import { fetch } from './fetch.js';
@@ -40,19 +40,33 @@ const NOT_SIMULATED = [
   'Crypto',
   'CryptoKey',
   'SubtleCrypto',
-  'EventSource',
+  'CloseEvent',
+  'ErrorEvent',
   'MessageEvent',
   'MessagePort',
   'Performance',
+  'Navigator',
+  'PerformanceEntry',
+  'PerformanceMark',
+  'PerformanceMeasure',
   'PerformanceObserver',
+  'PerformanceObserverEntryList',
+  'PerformanceResourceTiming',
+  'QuotaExceededError',
+  'Storage',
+  'URLPattern',
   'WebSocket',
 ];
 
 const STREAMS = [
   'ReadableStream',
+  'ReadableByteStreamController',
+  'ReadableStreamBYOBReader',
+  'ReadableStreamBYOBRequest',
   'ReadableStreamDefaultController',
   'ReadableStreamDefaultReader',
   'WritableStream',
+  'WritableStreamDefaultController',
   'WritableStreamDefaultWriter',
   'TransformStream',
   'TransformStreamDefaultController',
@@ -112,7 +126,17 @@ const LAZY: Readonly<Record<string, () => unknown>> = {
   performance: createPerformance,
   crypto: webCrypto,
   Buffer: () => Reflect.get(builtin('buffer'), 'Buffer'),
-  navigator: () => ({ userAgent: 'Node.js/22', hardwareConcurrency: 1, language: 'en-US' }),
+  navigator: () => ({
+    userAgent: 'Node.js/26',
+    platform: 'Linux x86_64',
+    hardwareConcurrency: 1,
+    language: 'en-US',
+    languages: ['en-US'],
+    locks: stubs('navigator.locks', 'query request'),
+  }),
+  // Node has no local storage unless a file for it is named on the command line.
+  localStorage: () => undefined,
+  sessionStorage: () => stubs('sessionStorage', 'clear getItem key removeItem setItem'),
   TextEncoderStream: () => converting<string>(() => (text) => new TextEncoder().encode(text)),
   TextDecoderStream: () =>
     converting<Uint8Array>((label) => {
@@ -124,6 +148,7 @@ const LAZY: Readonly<Record<string, () => unknown>> = {
 /** The asynchronous functions of WebAssembly finish in real time, so they are replaced by the synchronous ones. */
 function synchronousWasm(wasm: Record<'Module' | 'Instance', new (...args: unknown[]) => object>): object {
   return Object.assign(wasm, {
+    ...stubs('WebAssembly', 'compileStreaming instantiateStreaming'),
     compile: async (bytes: unknown) => new wasm.Module(bytes),
     async instantiate(source: unknown, imports: unknown) {
       if (source instanceof wasm.Module) return new wasm.Instance(source, imports);
@@ -135,9 +160,6 @@ function synchronousWasm(wasm: Record<'Module' | 'Instance', new (...args: unkno
 
 export function installGlobals(): void {
   installClock();
-  // Node 20 defines these only in its main context.
-  for (const name of ['dispose', 'asyncDispose'])
-    if (!(name in Symbol)) define(Symbol, { [name]: Symbol.for(`nodejs.${name}`) });
   Object.assign(globalThis, {
     ...timers,
     global: globalThis,

@@ -65,6 +65,8 @@ export interface Host {
   lacksFile(path: string, message: string): void;
   lacksAddon(name: string, message: string, sites: readonly NodeJS.CallSite[]): void;
   exit(code: number): void;
+  /** Whether the program's code contains the word `Temporal`. */
+  readonly namesTemporal: boolean;
   /** Present only in a run with a log; see `creations.ts`. */
   readonly creations:
     | { created(carrier: object): void; carried(error: unknown, carrier: object): void }
@@ -176,3 +178,6 @@ export interface Guest {
   /** Calls the driver's function `f`. `call` is a JSON list of the key, the value, the URL and the operation's id. */
   drive(id: number, f: string, call: string): void;
 }
+
+/** The file name of every program's script. */
+export const PROGRAM_FILE = 'foretell:program';

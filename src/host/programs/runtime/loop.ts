@@ -104,6 +104,10 @@ class Scheduled {
     if (scheduled.delete(this.id)) system.clearTimer(this.id);
     return this;
   }
+
+  [Symbol.dispose](): void {
+    this.close();
+  }
 }
 
 class Immediate extends Scheduled {}

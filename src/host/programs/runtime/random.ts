@@ -31,12 +31,18 @@ const randomUUID = (): string =>
     Math.floor(kind === 'x' ? random() * 16 : 8 + random() * 4).toString(16),
   );
 
+/** The first 48 bits are the time in milliseconds (RFC 9562, section 5.7). */
+function randomUUIDv7(): string {
+  const time = system.now().toString(16).padStart(12, '0');
+  return `${time.slice(0, 8)}-${time.slice(8)}-7${randomUUID().slice(15)}`;
+}
+
 /** Node computes these results in another thread, so they arrive in a later round of the event loop. */
 const later = <T>(value: T): Promise<T> =>
   new Promise((resolve) => timers.setImmediate(() => resolve(value)));
 
-const SUBTLE =
-  'decrypt deriveBits deriveKey encrypt exportKey generateKey importKey sign unwrapKey verify wrapKey';
+const SUBTLE = `decapsulateBits decapsulateKey decrypt deriveBits deriveKey encapsulateBits encapsulateKey encrypt exportKey
+  generateKey getPublicKey importKey sign unwrapKey verify wrapKey`;
 
 export const webCrypto = () => ({
   getRandomValues,
@@ -81,6 +87,7 @@ export const nodeCrypto = () => ({
   ...globalThis.crypto,
   webcrypto: globalThis.crypto,
   fips: 0,
+  randomUUIDv7,
   randomBytes,
   pseudoRandomBytes: randomBytes,
   prng: randomBytes,

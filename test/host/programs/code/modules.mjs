@@ -1,5 +1,7 @@
 /** Node's modules. */
 import assert from 'node:assert';
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { isLatin1 } from 'node:buffer';
 import crypto from 'node:crypto';
 import { EventEmitter, once } from 'node:events';
 import http from 'node:http';
@@ -9,7 +11,9 @@ import path from 'node:path';
 import querystring from 'node:querystring';
 import Stream, { PassThrough, Readable, Transform, Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { ReadableStreamTee } from 'node:stream/web';
 import { StringDecoder } from 'node:string_decoder';
+import url from 'node:url';
 import util from 'node:util';
 import { isMainThread, parentPort } from 'node:worker_threads';
 import zlib, { gzipSync } from 'node:zlib';
@@ -105,6 +109,7 @@ export const read = suite({
         Readable.from([1, 2, 3])
           .map((n) => n * 2)
           .toArray(),
+      () => [new PassThrough().writableHighWaterMark, new net.Socket().readableHighWaterMark],
       () => new PassThrough({ highWaterMark: 2 }).write('abc'),
       () =>
         new PassThrough()
@@ -159,6 +164,49 @@ export const read = suite({
       () => new Promise((resolve) => util.callbackify(async () => 2)((...args) => resolve(args))),
       () => [path.join('a', '../b', 'c.ts'), path.parse('/a/b.c'), path.sep, querystring.parse('a=1&a=2&b')],
     ),
+  'functions that libraries use if they exist': () =>
+    each(
+      () => {
+        const key = Buffer.of(1, 2, 4, 8);
+        const output = Buffer.alloc(8);
+        http.websocketMask(Buffer.from('abcdefg'), key, output, 2, 5);
+        const masked = [...output];
+        http.websocketUnmask(output.subarray(2), key);
+        return [masked, output];
+      },
+      () => ['a', 'a b', '', 1].map(http.isValidHeaderName),
+      () => ['a', 'a\n', undefined, 1].map((value) => http.isValidHeaderValue(value)),
+      () => ['é', '€'].map(isLatin1),
+      () => new net.Socket().setTypeOfService(8).getTypeOfService(),
+      () => util.markPromiseAsHandled(Promise.reject(new Error('x'))),
+      function named() {
+        return util.getCallSites(1).map(({ functionName }) => functionName);
+      },
+      async () => {
+        const branches = ReadableStreamTee(ReadableStream.from([Uint8Array.of(1)]), true);
+        const [[a], [b]] = await Promise.all(branches.map((branch) => Array.fromAsync(branch)));
+        return [a === b, [...a], [...b]];
+      },
+      () => {
+        using timer = setTimeout(() => assert.fail(), 1);
+        process.unref(timer);
+        return timer.hasRef();
+      },
+    ),
+  'the default value and the scopes of AsyncLocalStorage'() {
+    const storage = new AsyncLocalStorage({ name: 'own', defaultValue: 'usual' });
+    const seen = [storage.name, storage.getStore(), storage.exit(() => storage.getStore())];
+    {
+      using _ = storage.withScope('inner');
+      seen.push(storage.getStore());
+    }
+    return [...seen, storage.getStore()];
+  },
+  'legacy URLs': () => [
+    url.parse('http://a:b@c:1/d?e=1#f', true),
+    url.resolve('http://a/b/c?d', '../e'),
+    url.format('http://a/b c'),
+  ],
   assert: () =>
     each(
       () => assert(1),
@@ -168,6 +216,8 @@ export const read = suite({
       () => assert.strict.equal(1, '1'),
       () => assert.deepStrictEqual({ a: [new Set([1])] }, { a: [new Set([1])] }),
       () => assert.deepStrictEqual([1], [2]),
+      () => assert.partialDeepStrictEqual({ a: 1, b: [2] }, { b: [2] }),
+      () => assert.partialDeepStrictEqual({ a: 1 }, { a: 2 }),
       () => assert.match('abc', /b/),
       () =>
         (async () => assert(0, 'text'))().catch((error) => [
@@ -186,6 +236,10 @@ export const read = suite({
       async () =>
         Buffer.from(await crypto.subtle.digest('SHA-256', new TextEncoder().encode('a'))).toString('hex'),
       () => crypto.createHash('none'),
+      () => {
+        const [, high, low] = /^(\w{8})-(\w{4})-7\w{3}-[89ab]\w{3}-\w{12}$/.exec(crypto.randomUUIDv7());
+        return Math.abs(Date.now() - Number.parseInt(high + low, 16)) < 60_000;
+      },
       () => [
         crypto.randomBytes(5).length,
         /^[\da-f]{8}-[\da-f]{4}-4[\da-f]{3}-[89ab]/.test(crypto.randomUUID()),

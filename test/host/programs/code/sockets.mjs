@@ -100,6 +100,95 @@ export const read = suite({
         res.end(JSON.stringify(req.headers));
       },
     ),
+  'the writes of one tick form one chunk': () =>
+    raw(`${GET}Connection: close\r\n\r\n`, (_, res) => {
+      for (const part of ['a', '', Buffer.from('bc')]) res.write(part);
+      const state = [res.writableCorked, res.writableLength, res.writableHighWaterMark];
+      setImmediate(() => res.write('d') && res.end(String(state)));
+    }),
+  'a corked response holds its chunks across ticks': () =>
+    raw(`${GET}Connection: close\r\n\r\n`, async (_, res) => {
+      res.cork();
+      res.write('a');
+      await new Promise(setImmediate);
+      res.write('b');
+      res.uncork();
+      res.end('c');
+    }),
+  async 'the callbacks of end and write learn the outcome'() {
+    const server = http.createServer();
+    const address = await portOf(server);
+    const outcomes = [];
+    const ending = (res) => new Promise((resolve) => res.end((error) => resolve(error?.code ?? error)));
+    for (const breaks of [false, true]) {
+      http.get(address).on('error', () => {});
+      const [, res] = await once(server, 'request');
+      const written = new Promise((resolve) => res.write('a', (error) => resolve(error?.code)));
+      if (breaks) res.destroy();
+      else outcomes.push(await ending(res), await ending(res));
+      outcomes.push(await written, res.writableFinished);
+    }
+    return outcomes;
+  },
+  async 'a queued response closes with its connection'() {
+    const responses = [];
+    const server = http.createServer((_, res) => responses.push(res) === 2 && socket.destroy());
+    const socket = net.connect(await portOf(server));
+    socket.write(`${GET}\r\n${GET}\r\n`);
+    await once(socket, 'close');
+    await once(responses[1], 'close');
+    return responses.map((res) => [res.destroyed, res.errored?.code]);
+  },
+  async 'the signal of a request is aborted only if its client leaves before the response'() {
+    const server = http.createServer();
+    const address = await portOf(server);
+    const results = [];
+    for (const isAnswered of [true, false]) {
+      const client = http.get({ ...address, agent: false }).on('error', () => {});
+      const [{ signal, socket }, res] = await once(server, 'request');
+      if (isAnswered) res.end();
+      else client.destroy();
+      await once(socket, 'close');
+      results.push(signal.aborted);
+    }
+    return results;
+  },
+  async 'an aborted response names its cause'() {
+    const req = http.get(await portOf(http.createServer((_, res) => res.write('a')))).on('error', () => {});
+    const answer = await answerTo(req);
+    req.destroy(new RangeError('x'));
+    const [{ code, cause }] = await once(answer, 'error');
+    return [code, cause.name];
+  },
+  async 'data on a pooled connection closes it'() {
+    const server = http.createServer(echo);
+    const agent = new http.Agent({ keepAlive: true });
+    const req = http.get({ ...(await portOf(server)), agent });
+    const [[far], answer] = await Promise.all([once(server, 'connection'), answerTo(req)]);
+    await Promise.all([textOf(answer), once(agent, 'free')]);
+    far.write('stray');
+    return [await once(req.socket, 'close'), Object.keys(agent.freeSockets)];
+  },
+  async 'the margins of the keep-alive timeout are options'() {
+    const server = http.createServer({ keepAliveTimeout: 3000, keepAliveTimeoutBuffer: 70 }, echo);
+    const agent = new http.Agent({ keepAlive: true, timeout: 9000, agentKeepAliveTimeoutBuffer: 200 });
+    const req = http.get({ ...(await portOf(server)), agent });
+    const [[far], answer] = await Promise.all([once(server, 'connection'), answerTo(req)]);
+    await Promise.all([textOf(answer), once(agent, 'free')]);
+    return [far.timeout, req.socket.timeout];
+  },
+  'optimizeEmptyRequests ends a request at once': () =>
+    raw(`${GET}Connection: close\r\n\r\n`, (req, res) => res.end(`${req.readableEnded} ${req.destroyed}`), {
+      optimizeEmptyRequests: true,
+    }),
+  async 'await using closes a server'() {
+    const server = http.createServer();
+    {
+      await using _ = server;
+      await portOf(server);
+    }
+    return server.listening;
+  },
   async '100 Continue'() {
     const address = await portOf(http.createServer((req, res) => req.pipe(res)));
     const req = http.request({ ...address, method: 'PUT', headers: { Expect: '100-continue' } });

@@ -1,5 +1,6 @@
 /** The program and the driver of `unruly.yaml`. Everything that they compute goes through a socket, and so into the digest. */
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { randomUUIDv7 } from 'node:crypto';
 import { Hono } from 'hono';
 
 const storage = new AsyncLocalStorage();
@@ -23,6 +24,11 @@ async function describe() {
       new Intl.DateTimeFormat().format(),
     ],
     [date.toLocaleDateString([]), (1234.5).toLocaleString(), 'ä'.localeCompare('z'), 'I'.toLocaleLowerCase()],
+    Object.getOwnPropertyNames(Temporal.Now).map((name) => [
+      Temporal.Now[name](),
+      Temporal.Now[name]().toLocaleString(),
+    ]),
+    [date.toLocaleString(undefined, { timeZone: undefined }), randomUUIDv7()],
   ];
 }
 

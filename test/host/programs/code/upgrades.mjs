@@ -26,8 +26,8 @@ const stateOf = (message, socket, head) => [
 ];
 
 /** Sends bytes to a server that listens for `event`, and returns the response. */
-async function served(bytes, event) {
-  const server = http.createServer((req, res) => res.end(`ordinary ${req.upgrade}`));
+async function served(bytes, event, options = {}) {
+  const server = http.createServer(options, (req, res) => res.end(`ordinary ${req.upgrade}`));
   server.on(event, (req, socket, head) => socket.end(JSON.stringify(stateOf(req, socket, head))));
   return textOf(net.connect(await portOf(server)).end(bytes));
 }
@@ -55,6 +55,10 @@ export const read = suite({
   'a server without a listener treats an upgrade as a request': () => served(REQUEST, 'other'),
   'a server accepts the same head': () => served(REQUEST, 'upgrade'),
   'a server gets the bytes after the head': () => served(`${REQUEST}early\r\n`, 'upgrade'),
+  'shouldUpgradeCallback accepts a request': () =>
+    served(REQUEST, 'upgrade', { shouldUpgradeCallback: ({ url }) => url === '/a' }),
+  'shouldUpgradeCallback refuses a request': () =>
+    served(REQUEST, 'upgrade', { shouldUpgradeCallback: ({ url }) => url === '/b' }),
   'a server accepts CONNECT': () => served(`${CONNECT}early`, 'connect'),
   'a server without a listener closes at CONNECT': () => served(CONNECT, 'other'),
   'a client gets the bytes after the head': () => requested(`${SWITCH}early\r\n`, 'upgrade'),

@@ -5,19 +5,45 @@ const URL_TEXT = 'http://a.example/b';
 const post = (body, init) => new Request(URL_TEXT, { method: 'POST', body, ...init });
 const typed = async (message) => [message.headers.get('content-type'), await message.text()];
 
-/** The members that Node 20 has. Those that are not simulated must exist too, so that their use ends the run. */
+/** Members that Node has. Those that are not simulated must exist too, so that their use ends the run. */
 const MEMBERS = {
-  globalThis: `Crypto CryptoKey SubtleCrypto MessageEvent MessagePort Performance ReadableStreamDefaultReader
-    ReadableStreamDefaultController WritableStreamDefaultWriter TransformStreamDefaultController File FormData`,
   console: 'clear count dirxml groupCollapsed profile profileEnd table timeStamp',
   performance: 'clearMarks clearMeasures eventLoopUtilization getEntriesByName getEntriesByType timerify',
   process: 'execPath getuid getgid setUncaughtExceptionCaptureCallback setSourceMapsEnabled',
   Response: 'error json redirect',
   URL: 'canParse createObjectURL',
-  Symbol: 'dispose asyncDispose',
 };
 
 export const read = suite({
+  globals: () => Object.getOwnPropertyNames(globalThis).sort(),
+  navigator: () => [navigator.userAgent, process.versions.node.split('.')[0]],
+  textStream: () =>
+    Promise.all(
+      [post('é'), new Response(), new Blob(['é'])].map((each) => Array.fromAsync(each.textStream())),
+    ),
+  Temporal() {
+    const { Now, Instant } = Temporal;
+    const zoned = Instant.from('2025-09-28T02:50Z').toZonedDateTimeISO('UTC');
+    const values = [
+      zoned,
+      zoned.toInstant(),
+      zoned.toPlainDateTime(),
+      zoned.toPlainDate(),
+      zoned.toPlainTime(),
+    ];
+    return each(
+      () => [Now.timeZoneId(), Now.zonedDateTimeISO().offset, Now.zonedDateTimeISO('Asia/Tokyo').offset],
+      () =>
+        [Now.instant(), Now.plainDateTimeISO(), Now.plainDateISO(), Now.plainTimeISO()].map(
+          (now) => now.constructor.name,
+        ),
+      () => values.map((value) => value.toLocaleString()),
+      () => zoned.toInstant().toLocaleString('de', { timeZone: 'Asia/Tokyo' }),
+      () => Temporal.Duration.from({ hours: 1234 }).toLocaleString(),
+      () => new Date(5).toTemporalInstant() instanceof Instant,
+      () => Now.plainDateISO('nowhere'),
+    );
+  },
   members: () =>
     Object.entries(MEMBERS).flatMap(([owner, names]) =>
       names.split(/\s+/).filter((name) => globalThis[owner][name] === undefined),

@@ -1,4 +1,5 @@
 /** `http.Agent`: the pool of a client's connections. */
+import { unsupported } from '../border.js';
 import { EventEmitter } from '../net/shared.js';
 import { connect, type SocketOptions } from '../net/socket.js';
 import { type IncomingMessage, listenTo } from './incoming.js';
@@ -10,6 +11,10 @@ export interface AgentOptions extends SocketOptions {
   readonly maxFreeSockets?: number;
   readonly maxTotalSockets?: number;
   readonly scheduling?: 'fifo' | 'lifo';
+  readonly agentKeepAliveTimeoutBuffer?: number;
+  readonly defaultPort?: number;
+  readonly protocol?: string;
+  readonly proxyEnv?: Readonly<Record<string, string | undefined>>;
 }
 
 /** What an agent needs from a `ClientRequest`. */
@@ -23,9 +28,6 @@ interface Pooled extends OutgoingMessage {
 
 type Lists<T> = Record<string, T[]>;
 export type Created = (error: Error | null, socket?: HttpSocket) => void;
-
-/** The client closes an idle connection this long before the timeout that the server has announced. */
-const KEEP_ALIVE_MARGIN_MS = 1000;
 
 function add<T>(lists: Lists<T>, name: string, item: T): void {
   lists[name] ??= [];
@@ -53,6 +55,8 @@ export class Agent extends EventEmitter {
   maxSockets: number;
   maxFreeSockets: number;
   maxTotalSockets: number;
+  /** The client closes an idle connection this many milliseconds before the timeout that the server has announced. */
+  agentKeepAliveTimeoutBuffer: number;
   totalSocketCount = 0;
   declare defaultPort: number;
   declare protocol: string;
@@ -60,13 +64,16 @@ export class Agent extends EventEmitter {
   constructor(options: AgentOptions = {}) {
     super();
     // Subclasses may define accessors with these names.
-    this.defaultPort = 80;
-    this.protocol = 'http:';
+    this.defaultPort = options.defaultPort || 80;
+    this.protocol = options.protocol || 'http:';
     this.options = { ...options, path: null };
     this.keepAlive = options.keepAlive ?? false;
     this.maxSockets = options.maxSockets || Agent.defaultMaxSockets;
     this.maxFreeSockets = options.maxFreeSockets || 256;
     this.maxTotalSockets = options.maxTotalSockets ?? Infinity;
+    this.agentKeepAliveTimeoutBuffer = options.agentKeepAliveTimeoutBuffer ?? 1000;
+    if (Object.entries(options.proxyEnv ?? {}).some(([name, value]) => value && /^https?_proxy$/i.test(name)))
+      unsupported('a proxy in the agent option proxyEnv');
     this.on('free', (socket, target) => this.#free(socket, target));
   }
 
@@ -139,7 +146,9 @@ export class Agent extends EventEmitter {
     const name = this.getName(options);
     const waiting = socket.writable ? remove(this.requests, name, this.requests[name]?.[0]) : undefined;
     const hasRoom =
-      this.#count(name) <= this.maxSockets && (this.freeSockets[name]?.length ?? 0) < this.maxFreeSockets;
+      this.totalSocketCount <= this.maxTotalSockets &&
+      this.#count(name) <= this.maxSockets &&
+      (this.freeSockets[name]?.length ?? 0) < this.maxFreeSockets;
     const isWanted = this.keepAlive && socket.writable && socket._httpMessage?.shouldKeepAlive;
     if (waiting !== undefined) this.#assign(waiting, socket);
     else if (!isWanted || !hasRoom || !this.keepSocketAlive(socket)) socket.destroy();
@@ -147,6 +156,8 @@ export class Agent extends EventEmitter {
       socket._httpMessage = null;
       this.removeSocket(socket, options);
       add(this.freeSockets, name, socket.once('error', onIdleError));
+      socket._isFree = true;
+      if (socket.readableLength > 0) socket.destroy();
     }
   }
 
@@ -165,7 +176,9 @@ export class Agent extends EventEmitter {
 
   keepSocketAlive(socket: HttpSocket): boolean {
     const header = (socket._httpMessage as Pooled | null)?.res?.headers['keep-alive'];
-    const hint = Number(/^timeout=(\d+)/.exec(String(header))?.[1] ?? Infinity) * 1000 - KEEP_ALIVE_MARGIN_MS;
+    const hint =
+      Number(/^timeout=(\d+)/.exec(String(header))?.[1] ?? Infinity) * 1000 -
+      this.agentKeepAliveTimeoutBuffer;
     const timeout = Math.min(this.options.timeout ?? 0, hint);
     if (hint > 0 && socket.timeout !== timeout) socket.setTimeout(timeout);
     return hint > 0;
@@ -173,6 +186,7 @@ export class Agent extends EventEmitter {
 
   reuseSocket(socket: HttpSocket, req: Pooled): void {
     socket.off('error', onIdleError);
+    socket._isFree = false;
     req.reusedSocket = true;
   }
 

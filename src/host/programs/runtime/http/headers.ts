@@ -5,15 +5,21 @@ export type HeaderValue = string | number | readonly string[];
 export type GivenHeaders = Readonly<Record<string, HeaderValue>> | readonly HeaderValue[];
 export type Field = readonly [name: string, value: HeaderValue];
 
+export const isValidHeaderName = (name: unknown): boolean =>
+  typeof name === 'string' && /^[\^_`a-zA-Z\-0-9!#$%&'*+.|~]+$/.test(name);
+
+export const isValidHeaderValue = (value: unknown): boolean =>
+  value !== undefined && typeof value !== 'symbol' && !/[^\t\x20-\x7e\x80-\xff]/.test(String(value));
+
 export function validateHeaderName(name: unknown): void {
-  if (typeof name !== 'string' || !/^[\^_`a-zA-Z\-0-9!#$%&'*+.|~]+$/.test(name))
+  if (!isValidHeaderName(name))
     throw coded('ERR_INVALID_HTTP_TOKEN', `Header name must be a valid HTTP token ["${name}"]`, TypeError);
 }
 
 export function validateHeaderValue(name: string, value: unknown): void {
   if (value === undefined)
     throw coded('ERR_HTTP_INVALID_HEADER_VALUE', `Invalid value "undefined" for header "${name}"`, TypeError);
-  if (/[^\t\x20-\x7e\x80-\xff]/.test(String(value)))
+  if (!isValidHeaderValue(value))
     throw coded('ERR_INVALID_CHAR', `Invalid character in header content ["${name}"]`, TypeError);
 }
 

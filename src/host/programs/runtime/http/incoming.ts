@@ -1,6 +1,7 @@
 /** `http.IncomingMessage`, and the reader that creates such messages from the data of a socket. */
 import type { Head } from '../../http/wire.js';
-import { native } from '../border.js';
+import { native, withCode } from '../border.js';
+import { AbortController, type AbortSignal } from '../events.js';
 import { nextTick } from '../loop.js';
 import { bufferOf, type Callback, coded, type Listener, Readable, Stream } from '../net/shared.js';
 import type { Socket } from '../net/socket.js';
@@ -26,7 +27,8 @@ function merged(raw: readonly string[]): Headers {
   return headers;
 }
 
-export const connectionReset = (message: string): Error => coded('ECONNRESET', message);
+export const connectionReset = (message: string, cause?: Error): Error =>
+  withCode(new Error(message, cause && { cause }), 'ECONNRESET');
 
 export class IncomingMessage extends Readable {
   httpVersionMajor = 1;
@@ -46,6 +48,10 @@ export class IncomingMessage extends Readable {
   _consuming = false;
   _dumped = false;
   declare _readableState: { readingMore: boolean; resumeScheduled: boolean };
+  #abort: AbortController | undefined;
+  /** Whether the exchange is over, so that the end of the connection no longer aborts it. */
+  #isDetached = false;
+  #stopWatching: (() => void) | undefined;
 
   constructor(public socket: Socket | null) {
     super();
@@ -63,6 +69,22 @@ export class IncomingMessage extends Readable {
       headers[name] = [...(headers[name] ?? []), this.rawHeaders[i + 1]!];
     }
     return headers;
+  }
+
+  /** Is aborted if the connection closes before the exchange is over. */
+  get signal(): AbortSignal {
+    if (this.#abort !== undefined) return this.#abort.signal;
+    const abort = new AbortController();
+    const socket = this.#isDetached ? null : this.socket;
+    this.#abort = abort;
+    if (this.aborted || socket?.destroyed) abort.abort();
+    else if (socket) this.#stopWatching = listenTo(socket, { close: () => abort.abort() });
+    return abort.signal;
+  }
+
+  _detachSignal(): void {
+    this.#isDetached = true;
+    this.#stopWatching?.();
   }
 
   setTimeout(ms: number, listener?: Listener): this {
@@ -83,23 +105,40 @@ export class IncomingMessage extends Readable {
     if (!this.readableEnded || !this.complete) {
       this.aborted = true;
       this.emit('aborted');
+      this._detachSignal();
+      this.#abort?.abort();
     }
     if (socket?.destroyed === false && this.aborted)
       Stream.finished(socket.destroy(error ?? undefined), finish);
-    else finish();
+    else if (error || this.aborted) finish();
+    else done();
   }
 
   /** Discards the body. */
   _dump(): void {
     if (this._dumped) return;
     this._dumped = true;
-    this.removeAllListeners('data').resume();
+    this.removeAllListeners('data');
+    if (this.complete && !this.destroyed && this.readableLength === 0) this.read(0);
+    else this.resume();
+  }
+
+  /** Ends a message that has no body, without any event. */
+  _dumpAndCloseReadable(): void {
+    this._dumped = true;
+    Object.assign(this._readableState, {
+      ended: true,
+      endEmitted: true,
+      destroyed: true,
+      closed: true,
+      closeEmitted: true,
+    });
   }
 }
 
 /** Takes over a connection that changes to another protocol. */
 interface Upgrade {
-  accepts(head: Head): boolean;
+  accepts(head: Head, message: IncomingMessage): boolean;
   begin(message: IncomingMessage, rest: Buffer): void;
 }
 
@@ -115,6 +154,8 @@ export function listenTo(socket: Socket, listeners: Readonly<Record<string, List
 export class MessageReader {
   /** The last message whose head has arrived. */
   incoming: IncomingMessage | undefined;
+  /** The message whose head is being parsed. */
+  private next: IncomingMessage | undefined;
   private readonly parser;
   /**
    * The parser queues these steps instead of running them, so that an exception in the program cannot corrupt its
@@ -131,13 +172,19 @@ export class MessageReader {
     private readonly type = IncomingMessage,
   ) {
     const { steps } = this;
+    // The parser calls this before it reports the head.
+    const accepts = (head: Head) => {
+      this.next = this.messageOf(head, kind === 'REQUEST');
+      this.next.upgrade = upgrade.accepts(head, this.next);
+      return this.next.upgrade;
+    };
     this.parser = native.http.parserOf(
       kind,
       {
-        head: (head) => steps.push(() => this.begin(head, kind === 'REQUEST')),
+        head: (head) => steps.push(this.begin.bind(this, this.next!, head)),
         body: (bytes) => bytes === '' || steps.push(() => this.add(bytes)),
         complete: (trailers) => steps.push(() => this.complete(trailers)),
-        upgrade: { accepts: upgrade.accepts, begin: (rest) => steps.push(() => this.handOver(rest)) },
+        upgrade: { accepts, begin: (rest) => steps.push(() => this.handOver(rest)) },
       },
       hasNoBody,
     );
@@ -158,7 +205,7 @@ export class MessageReader {
     return isValid ? undefined : coded(code, 'Parse Error');
   }
 
-  private begin(head: Head, isRequest: boolean): void {
+  private messageOf(head: Head, isRequest: boolean): IncomingMessage {
     const message = new this.type(this.socket);
     message.httpVersionMinor = head.minorVersion;
     message.httpVersion = `1.${head.minorVersion}`;
@@ -166,8 +213,11 @@ export class MessageReader {
     message.headers = merged(message.rawHeaders);
     if (isRequest) [message.method, message.url] = [head.method, head.target];
     else [message.statusCode, message.statusMessage] = [head.status, head.statusText];
+    return message;
+  }
+
+  private begin(message: IncomingMessage, head: Head): void {
     this.incoming = message;
-    message.upgrade = this.upgrade.accepts(head);
     if (!message.upgrade) this.onMessage(message, head);
   }
 

@@ -1,11 +1,11 @@
 /** `node:http` and `node:https`. HTTPS is plain HTTP with another default port. */
-import { define, native, stubs, system } from '../border.js';
+import { define, native, stubs, system, viewOf } from '../border.js';
 import { connectSecurely } from '../net/index.js';
 import { callable, type Listener } from '../net/shared.js';
 import type { SocketOptions } from '../net/socket.js';
 import { URL } from '../url.js';
 import { Agent, type AgentOptions } from './agent.js';
-import { validateHeaderName, validateHeaderValue } from './headers.js';
+import { isValidHeaderName, isValidHeaderValue, validateHeaderName, validateHeaderValue } from './headers.js';
 import { IncomingMessage } from './incoming.js';
 import { OutgoingMessage } from './outgoing.js';
 import { ClientRequest, type RequestOptions } from './request.js';
@@ -14,9 +14,7 @@ import { Server } from './server.js';
 
 class SecureAgent extends callable(Agent) {
   constructor(options?: AgentOptions) {
-    super(options);
-    this.defaultPort = 443;
-    this.protocol = 'https:';
+    super({ defaultPort: 443, protocol: 'https:', ...options });
   }
 
   override createConnection(options: SocketOptions) {
@@ -36,7 +34,7 @@ function secureServer(): typeof Server {
   );
   define(SecureServer.prototype, {
     constructor: SecureServer,
-    ...stubs('https.Server', 'addContext getTicketKeys setOptions setSecureContext setTicketKeys'),
+    ...stubs('https.Server', 'addContext getTicketKeys setSecureContext setTicketKeys'),
   });
   return Object.setPrototypeOf(SecureServer, parent);
 }
@@ -49,6 +47,20 @@ function optionsOf(target: unknown): RequestOptions {
   ) as never as globalThis.URL;
   const auth = username || password ? { auth: decodeURIComponent(`${username}:${password}`) } : {};
   return { protocol, hostname, port, path: pathname + search, ...auth };
+}
+
+/** Masks the payload of a WebSocket frame (RFC 6455, section 5.3). The package ws uses this. */
+function websocketMask(
+  source: ArrayBufferView,
+  key: ArrayBufferView,
+  output: ArrayBufferView,
+  offset: number,
+  length: number,
+): void {
+  const from = viewOf(source);
+  const mask = viewOf(key);
+  const to = viewOf(output);
+  for (let i = 0; i < length; i++) to[offset + i] = from[i]! ^ mask[i % 4]!;
 }
 
 export function httpModule(isSecure: boolean) {
@@ -73,6 +85,11 @@ export function httpModule(isSecure: boolean) {
     OutgoingMessage,
     ServerResponse,
     ClientRequest,
+    isValidHeaderName,
+    isValidHeaderValue,
+    websocketMask,
+    websocketUnmask: (data: ArrayBufferView, key: ArrayBufferView) =>
+      websocketMask(data, key, data, 0, data.byteLength),
     validateHeaderName,
     validateHeaderValue,
     // Node's own list depends on its version.

@@ -1,14 +1,15 @@
 /** `http.OutgoingMessage`: the framing and the writing of a request or a response. */
 import { invalidArgument, native, system } from '../border.js';
 import { nextTick } from '../loop.js';
+import { HIGH_WATER_MARK } from '../modules/stream.js';
 import { type Callback, type Chunk, coded, type Listener, lengthOf } from '../net/shared.js';
 import type { Socket } from '../net/socket.js';
 import { type Field, fieldsOf, type GivenHeaders, linesOf, WithHeaders } from './headers.js';
 
 export type HttpSocket = Socket & { _httpMessage?: OutgoingMessage | null };
 type Encoding = BufferEncoding | undefined;
+type Write = readonly [data: Chunk, encoding: Encoding, done: Callback | undefined];
 
-const HIGH_WATER_MARK = 16_384;
 const nothing = () => {};
 
 export abstract class OutgoingMessage extends WithHeaders {
@@ -22,7 +23,7 @@ export abstract class OutgoingMessage extends WithHeaders {
   useChunkedEncodingByDefault = true;
   sendDate = false;
   /** The data that was written before the message was assigned a socket. */
-  outputData: (readonly [Chunk, Encoding, Callback | undefined])[] = [];
+  outputData: Write[] = [];
   outputSize = 0;
   /** Whether the connection ends after this message. */
   _last = false;
@@ -32,6 +33,13 @@ export abstract class OutgoingMessage extends WithHeaders {
   _needDrain = false;
   _contentLength: number | null = null;
   _trailer = '';
+  #corked = 0;
+  /** The writes to a corked message with chunked encoding. They are sent as one chunk. */
+  #held: Write[] = [];
+  #heldLength = 0;
+  /** `null` once the last byte has been written, or the error that prevented it. */
+  #outcome: Error | null | undefined;
+  #endCallbacks: Callback[] = [];
 
   abstract _implicitHeader(): void;
   /** The keep-alive header lines, or `undefined` if the connection must be closed. */
@@ -50,15 +58,22 @@ export abstract class OutgoingMessage extends WithHeaders {
   }
 
   get writableFinished(): boolean {
-    return this.finished && this.writableLength === 0;
+    return this.#outcome === null;
+  }
+
+  get writableCorked(): number {
+    return this.#corked;
   }
 
   get writableLength(): number {
-    return this.outputSize + (this.socket?.writableLength ?? 0);
+    const held = this.#heldLength;
+    const framing =
+      held === 0 ? 0 : held.toString(16).length + 4 + (this._headerSent ? 0 : this._header!.length);
+    return this.outputSize + held + framing + (this.socket?.writableLength ?? 0);
   }
 
   get writableHighWaterMark(): number {
-    return HIGH_WATER_MARK;
+    return this.socket?.writableHighWaterMark ?? HIGH_WATER_MARK;
   }
 
   get writableNeedDrain(): boolean {
@@ -115,13 +130,20 @@ export abstract class OutgoingMessage extends WithHeaders {
   }
 
   #flushOutput(socket: Socket): boolean {
-    let hasRoom = false;
+    let hasRoom = true;
     if (this.outputData.length === 0) return hasRoom;
     socket.cork();
     for (const write of this.outputData.splice(0)) hasRoom = socket.write(...write);
     socket.uncork();
     this.outputSize = 0;
     return hasRoom;
+  }
+
+  /** Makes this the socket's current message. */
+  _take(socket: HttpSocket): void {
+    socket._httpMessage = this;
+    this.socket = socket;
+    for (let i = 0; i < this.#corked; i++) socket.cork();
   }
 
   /** Called when the message is assigned a socket. */
@@ -166,13 +188,40 @@ export abstract class OutgoingMessage extends WithHeaders {
       return true;
     }
     if (!isLast && socket?.writableCorked === 0) {
-      socket.cork();
-      nextTick(() => socket.uncork());
+      this.cork();
+      nextTick(() => this.uncork());
     }
-    if (!this.chunkedEncoding || chunk.length === 0) return this._send(chunk, encoding, done);
-    this._send(`${lengthOf(chunk, encoding).toString(16)}\r\n`, 'latin1');
-    this._send(chunk, encoding);
-    return this._send('\r\n', 'latin1', done);
+    if (!this.chunkedEncoding || (chunk.length === 0 && this.#held.length === 0))
+      return this._send(chunk, encoding, done);
+    this.#held.push([chunk, encoding, done]);
+    this.#heldLength += lengthOf(chunk, encoding);
+    return this.#corked === 0 ? this.#sendHeld() : this.writableLength < this.writableHighWaterMark;
+  }
+
+  #sendHeld(): boolean {
+    const writes = this.#held.splice(0);
+    const length = this.#heldLength;
+    const report: Callback = (error) => {
+      for (const [, , done] of writes) done?.(error);
+      if (!error && !this.destroyed && this.writableLength === 0) this._drain();
+    };
+    this.#heldLength = 0;
+    if (this.destroyed || this.socket?.destroyed) {
+      const error = this.#failure('write');
+      nextTick(() => report(error));
+      return false;
+    }
+    this._send(`${length.toString(16)}\r\n`, 'latin1');
+    for (const [data, encoding] of writes) this._send(data, encoding);
+    return this._send('\r\n', 'latin1', report);
+  }
+
+  #failure(method: string): Error {
+    return (
+      this.errored ??
+      this.socket?.errored ??
+      coded('ERR_STREAM_DESTROYED', `Cannot call ${method} after a stream was destroyed`)
+    );
   }
 
   #refuse(done: Callback): false {
@@ -192,8 +241,7 @@ export abstract class OutgoingMessage extends WithHeaders {
     const { socket } = this;
     if (this.finished) {
       if (chunk) this.destroyed || this.#refuse(done ?? nothing);
-      else if (!this.writableFinished) this.on('finish', done ?? nothing);
-      else done?.(coded('ERR_STREAM_ALREADY_FINISHED', 'Cannot call end after a stream was finished'));
+      else if (done !== undefined) this.#afterEnd(done);
       return this;
     }
     socket?.cork();
@@ -202,8 +250,10 @@ export abstract class OutgoingMessage extends WithHeaders {
       this._contentLength = 0;
       this._implicitHeader();
     }
-    if (done !== undefined) this.once('finish', done);
-    const finish = () => void (this.socket?._hadError || this.emit('finish'));
+    if (done !== undefined) this.#afterEnd(done);
+    this.#corked = 0;
+    if (this.#held.length > 0) this.#sendHeld();
+    const finish = (error?: unknown) => this.#finish(error as Error | undefined);
     if (this._hasBody && this.chunkedEncoding) this._send(`0\r\n${this._trailer}\r\n`, 'latin1', finish);
     else if (!this._headerSent || this.writableLength > 0 || chunk) this._send('', 'latin1', finish);
     else nextTick(finish);
@@ -211,6 +261,21 @@ export abstract class OutgoingMessage extends WithHeaders {
     this.finished = true;
     if (this.outputData.length === 0 && socket?._httpMessage === this) this.emit('prefinish');
     return this;
+  }
+
+  #afterEnd(done: Callback): void {
+    const outcome = this.#outcome;
+    if (outcome === undefined) this.#endCallbacks.push(done);
+    else if (outcome !== null) nextTick(() => done(outcome));
+    else done(coded('ERR_STREAM_ALREADY_FINISHED', 'Cannot call end after a stream was finished'));
+  }
+
+  #finish(error: Error | undefined): void {
+    const hasFailed = this.errored || this.socket?.errored || this.socket?._hadError;
+    const outcome = error ?? (hasFailed ? this.#failure('end') : null);
+    this.#outcome = outcome;
+    for (const done of this.#endCallbacks.splice(0)) done(outcome);
+    if (outcome === null) this.emit('finish');
   }
 
   flushHeaders(): void {
@@ -223,10 +288,13 @@ export abstract class OutgoingMessage extends WithHeaders {
   }
 
   cork(): void {
+    this.#corked++;
     this.socket?.cork();
   }
 
   uncork(): void {
+    if (this.#corked === 0) return;
+    if (--this.#corked === 0 && this.#held.length > 0) this.#sendHeld();
     this.socket?.uncork();
   }
 
@@ -245,6 +313,9 @@ export abstract class OutgoingMessage extends WithHeaders {
     if (this.destroyed) return this;
     this.destroyed = true;
     this.errored = error;
-    return this._withSocket((socket) => socket.destroy(error));
+    if (this.#held.length > 0) this.#sendHeld();
+    if (this.socket !== null) this.socket.destroy(error);
+    else nextTick(() => this._closed || this._close());
+    return this;
   }
 }

@@ -40,6 +40,8 @@ export class ClientRequest extends OutgoingMessage {
   _target: SocketOptions | undefined;
   #hasResponseEnded = false;
   #wantsTimeout = false;
+  /** The error with which the request was destroyed. */
+  #cause: Error | undefined;
   #detach: (() => void) | undefined;
   readonly #store = system.store();
 
@@ -98,7 +100,7 @@ export class ClientRequest extends OutgoingMessage {
   }
 
   #giveUp(socket: HttpSocket | undefined, cause: Error | null | undefined): void {
-    const error = cause ?? this.errored ?? (this.aborted ? undefined : hangUp());
+    const error = cause ?? this.#cause ?? (this.aborted ? undefined : hangUp());
     this.destroyed = true;
     if (!cause && this.agent !== undefined && !socket?.destroyed) socket?.emit('free');
     else socket?.destroy();
@@ -124,6 +126,7 @@ export class ClientRequest extends OutgoingMessage {
     };
     const finish = (error?: Error) => {
       if (error !== undefined) fail(error);
+      this.#cause ??= error;
       socket.off('data', listeners.data).off('end', listeners.end);
       reader.finish();
       socket.destroy();
@@ -141,7 +144,7 @@ export class ClientRequest extends OutgoingMessage {
         const error = unanswered();
         this.destroyed = true;
         if (error !== undefined) fail(error);
-        if (this.res?.complete === false) this.res.destroy(connectionReset('aborted'));
+        if (this.res?.complete === false) this.res.destroy(connectionReset('aborted', this.#cause));
         this._close();
       },
       drain: () => this._drain(),
@@ -153,8 +156,7 @@ export class ClientRequest extends OutgoingMessage {
     };
     this.#detach = listenTo(socket, listeners);
     this.#wantsTimeout ||= this.timeout !== undefined || Boolean(this.agent?.options?.timeout);
-    this.socket = socket;
-    socket._httpMessage = this;
+    this._take(socket);
     socket._store = this.#store;
     this.emit('socket', socket);
     this._flush();
@@ -171,10 +173,14 @@ export class ClientRequest extends OutgoingMessage {
     this.res = Object.assign(res, { req: this });
     res.on('end', () => {
       this.#hasResponseEnded = true;
+      res._detachSignal();
       if (!this.shouldKeepAlive) this.socket!.writable && this.socket!.destroySoon();
       else if (this.writableFinished && !res.aborted) this.#release();
     });
-    this.on('finish', () => this.shouldKeepAlive && this.#hasResponseEnded && this.#release());
+    this.on(
+      'finish',
+      () => this.shouldKeepAlive && this.#hasResponseEnded && !this.destroyed && this.#release(),
+    );
     if (this.aborted || !this.emit('response', res)) res._dump();
   }
 
@@ -233,7 +239,8 @@ export class ClientRequest extends OutgoingMessage {
     if (this.destroyed) return this;
     this.destroyed = true;
     this.res?._dump();
-    this.errored = error;
+    if (this.writableFinished && this.res?.complete) return this;
+    this.#cause = error;
     this.socket?.destroy(error);
     return this;
   }

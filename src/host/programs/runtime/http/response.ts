@@ -24,8 +24,7 @@ export class ServerResponse extends OutgoingMessage {
   }
 
   assignSocket(socket: HttpSocket): void {
-    socket._httpMessage = this;
-    this.socket = socket.on('close', onSocketClose);
+    this._take(socket.on('close', onSocketClose));
     this.emit('socket', socket);
     this._flush();
   }
@@ -71,4 +70,4 @@ export class ServerResponse extends OutgoingMessage {
   }
 }
 
-define(ServerResponse.prototype, stubs('ServerResponse', 'writeEarlyHints writeHeader writeProcessing'));
+define(ServerResponse.prototype, stubs('ServerResponse', 'writeEarlyHints writeInformation writeProcessing'));

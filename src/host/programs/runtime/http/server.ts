@@ -1,6 +1,7 @@
 /** `http.Server`. */
+import type { EventEmitter } from 'node:events';
 import type { Head } from '../../http/wire.js';
-import { native, system } from '../border.js';
+import { native, system, unsupported } from '../border.js';
 import { nextTick, timers } from '../loop.js';
 import { Server as NetServer } from '../net/server.js';
 import { type Callback, callable, coded, type Listener } from '../net/shared.js';
@@ -10,18 +11,22 @@ import { ServerResponse } from './response.js';
 
 const DEFAULTS = {
   keepAliveTimeout: 5000,
+  /** An idle connection is closed this long after the timeout that the server announces. */
+  keepAliveTimeoutBuffer: 1000,
   headersTimeout: 60_000,
   requestTimeout: 300_000,
   connectionsCheckingInterval: 30_000,
   maxHeaderSize: 16_384,
   requireHostHeader: true,
+  optimizeEmptyRequests: false,
+  shouldUpgradeCallback(this: NetServer, _: IncomingMessage): boolean {
+    return this.listenerCount('upgrade') > 0;
+  },
   IncomingMessage,
   ServerResponse,
 };
 type Settings = typeof DEFAULTS;
 
-/** Node closes an idle connection this long after the timeout that it announces. */
-const KEEP_ALIVE_GRACE_MS = 1000;
 const STATUS_OF_ERROR: Readonly<Record<string, number>> = {
   HPE_HEADER_OVERFLOW: 431,
   ERR_HTTP_REQUEST_TIMEOUT: 408,
@@ -79,8 +84,8 @@ class Connection {
     readonly socket: HttpSocket,
   ) {
     const upgrade = {
-      accepts: (head: Head) =>
-        head.isUpgrade && (head.method === 'CONNECT' || server.listenerCount('upgrade') > 0),
+      accepts: (head: Head, req: IncomingMessage) =>
+        head.isUpgrade && (head.method === 'CONNECT' || Boolean(server.shouldUpgradeCallback(req))),
       begin: this.upgrade.bind(this),
     };
     const reader = new MessageReader(
@@ -105,7 +110,9 @@ class Connection {
       close: () => {
         server._open.delete(this);
         this.deadline?.close();
-        for (const { req } of this.responses.splice(0)) req.destroy(connectionReset('aborted'));
+        const responses = this.responses.splice(0);
+        for (const { req } of responses) req.destroy(connectionReset('aborted'));
+        for (const queued of responses.slice(1)) queued.destroy(connectionReset('aborted'));
       },
       drain: () => socket._httpMessage?._drain(),
       pause: () => socket._setReading(false),
@@ -117,6 +124,11 @@ class Connection {
     const { server, socket } = this;
     this.stopWaiting();
     if (this.imposeFailure(req)) return;
+    if (
+      req.method !== 'CONNECT' &&
+      (req.headers['transfer-encoding'] || Number(req.headers['content-length']) > 0)
+    )
+      unsupported('an upgrade request with a body');
     this.detach();
     server._open.delete(this);
     if (!server.emit(req.method === 'CONNECT' ? 'connect' : 'upgrade', req, socket, rest)) socket.destroy();
@@ -145,6 +157,7 @@ class Connection {
   }
 
   private begin(req: IncomingMessage, head: Head): void {
+    if (this.socket.destroyed) return;
     this.stopWaiting();
     if (head.target.length + head.rawHeaders.join('').length >= this.server.maxHeaderSize)
       this.fail(coded('HPE_HEADER_OVERFLOW', 'Parse Error: Header overflow'));
@@ -167,6 +180,11 @@ class Connection {
     const res = new server.ServerResponse(req);
     res._keepAliveTimeout = server.keepAliveTimeout;
     res.shouldKeepAlive = head.isKeptAlive && ++this.requests !== server.maxRequestsPerSocket;
+    if (
+      server.optimizeEmptyRequests &&
+      !('content-length' in req.headers || 'transfer-encoding' in req.headers)
+    )
+      req._dumpAndCloseReadable();
     if (this.responses.push(res) === 1) res.assignSocket(this.socket);
     return res.on('finish', () => this.finish(req, res));
   }
@@ -186,6 +204,7 @@ class Connection {
 
   private finish(req: IncomingMessage, res: ServerResponse): void {
     const { server, socket, responses } = this;
+    req._detachSignal();
     responses.shift();
     if (!req._consuming && !req._readableState.resumeScheduled) req._dump();
     res.detachSocket(socket);
@@ -193,7 +212,7 @@ class Connection {
     if (res._last) socket.destroySoon();
     else if (responses.length > 0) responses[0]!.assignSocket(socket);
     else if (server.keepAliveTimeout) {
-      socket.setTimeout(server.keepAliveTimeout + KEEP_ALIVE_GRACE_MS);
+      socket.setTimeout(server.keepAliveTimeout + server.keepAliveTimeoutBuffer);
       this.isIdle = true;
     }
   }
@@ -201,7 +220,11 @@ class Connection {
   private timeOut(): void {
     const { server, socket } = this;
     const { incoming } = this.reader;
-    const owners = [incoming?.complete ? undefined : incoming, socket._httpMessage, server];
+    const owners: readonly (EventEmitter | null | undefined)[] = [
+      incoming?.complete ? undefined : incoming,
+      socket._httpMessage,
+      server,
+    ];
     if (!owners.map((each) => each?.emit('timeout', socket)).includes(true)) socket.destroy();
   }
 

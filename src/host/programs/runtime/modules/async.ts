@@ -105,13 +105,25 @@ define(AsyncResource.prototype, stubs('AsyncResource', 'asyncId triggerAsyncId')
 
 class AsyncLocalStorage {
   static bind = AsyncResource.bind;
+  readonly #name: string;
+  readonly #defaultValue: unknown;
+
+  constructor({ name = '', defaultValue }: { name?: string; defaultValue?: unknown } = {}) {
+    this.#name = String(name);
+    this.#defaultValue = defaultValue;
+  }
+
+  get name(): string {
+    return this.#name;
+  }
 
   static snapshot() {
     return AsyncResource.bind((callback, ...args) => (callback as Callback)(...args));
   }
 
   getStore(): unknown {
-    return stores().get(this);
+    const all = stores();
+    return all.has(this) ? all.get(this) : this.#defaultValue;
   }
 
   run(store: unknown, callback: Callback, ...args: unknown[]): unknown {
@@ -126,8 +138,21 @@ class AsyncLocalStorage {
     system.withStore(new Map(stores()).set(this, store), undefined);
   }
 
+  withScope(store: unknown) {
+    const previous = this.getStore();
+    let isDisposed = false;
+    const dispose = () => {
+      if (!isDisposed) this.enterWith(previous);
+      isDisposed = true;
+    };
+    this.enterWith(store);
+    return { dispose, [Symbol.dispose]: dispose };
+  }
+
   disable(): void {
-    this.enterWith(undefined);
+    const others = new Map(stores());
+    others.delete(this);
+    system.withStore(others, undefined);
   }
 }
 
@@ -144,6 +169,7 @@ export function diagnostics() {
     ...subscribing,
     ...binding,
     runStores: traced(1),
+    withStoreScope: () => ({ [Symbol.dispose]() {} }),
   });
   const traced =
     (at: number) =>

@@ -1,6 +1,6 @@
 /** `node:buffer`: the npm package `buffer`, with the encoding `base64url`, which it lacks. */
 import { Blob } from '../body.js';
-import { borrowed, define, native, stub } from '../border.js';
+import { borrowed, define, native, stubs } from '../border.js';
 
 const isUrl = (encoding: unknown): boolean =>
   typeof encoding === 'string' && encoding.toLowerCase() === 'base64url';
@@ -23,7 +23,7 @@ export function bufferModule() {
     from: accepting(Buffer.from),
     byteLength: accepting(Buffer.byteLength),
     isEncoding: (encoding: string) => isUrl(encoding) || isEncoding(encoding),
-    copyBytesFrom: stub('Buffer.copyBytesFrom'),
+    ...stubs('Buffer', 'copyBytesFrom stringLength'),
   });
   define(Buffer.prototype, {
     write: accepting(write),
@@ -62,6 +62,7 @@ export function bufferModule() {
     kMaxLength: module.kMaxLength,
     INSPECT_MAX_BYTES: module.INSPECT_MAX_BYTES,
     ...borrowed(native, ['isAscii', 'isUtf8']),
+    isLatin1: (text: string) => !/[\u0100-\uffff]/.test(text),
     Blob,
     atob,
     btoa,

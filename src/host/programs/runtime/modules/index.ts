@@ -1,7 +1,7 @@
 /** Node's modules. Each export that is not implemented here ends the run as inconclusive when it is called. */
-import { streams } from '../body.js';
-import { borrowed, define, defineLazy, native, stub, stubs, system } from '../border.js';
-import { FOLDER } from '../host.js';
+import { type Stream, streams } from '../body.js';
+import { borrowed, callSites, define, defineLazy, native, stub, stubs, system } from '../border.js';
+import { FOLDER, PROGRAM_FILE } from '../host.js';
 import { timers } from '../loop.js';
 import { nodeCrypto } from '../random.js';
 import { TextDecoder, TextEncoder, URL, URLSearchParams } from '../url.js';
@@ -10,6 +10,7 @@ import { bufferModule } from './buffer.js';
 import { eventsModule } from './events.js';
 import { USER } from './process.js';
 import { createRequire } from './require.js';
+import { streamModule } from './stream.js';
 import { zlibModule } from './zlib.js';
 
 const words = <Name extends string>(text: string) => text.split(' ') as Name[];
@@ -18,7 +19,10 @@ const COMPARISONS =
   'equal notEqual strictEqual notStrictEqual deepEqual notDeepEqual deepStrictEqual notDeepStrictEqual';
 
 function assertModule(real: typeof native.assert.strict | typeof native.assert) {
-  const checks = borrowed(real, words(`${COMPARISONS} fail match doesNotMatch ifError`));
+  const checks = borrowed(
+    real,
+    words(`${COMPARISONS} partialDeepStrictEqual fail match doesNotMatch ifError`),
+  );
   // If the message is an `Error`, throw it here, because the host does not recognise errors from this context.
   for (const [name, check] of Object.entries(checks))
     checks[name] = (...args) => {
@@ -50,7 +54,7 @@ function pathModule() {
 }
 
 function legacyUrl() {
-  const { format, parse, resolve } = borrowed(native.url, words('format parse resolve'));
+  const { format, parse, resolve } = borrowed(native.legacyUrl, words('format parse resolve'));
   class Url {
     format() {
       return format!({ ...this });
@@ -101,21 +105,32 @@ function utilModule() {
     promisify: Object.assign((f: { [custom]?: unknown }) => f[custom] ?? known.get(f) ?? promisify(f), {
       custom,
     }),
-    // Only some versions of Node have these, so libraries test for them.
-    getCallSite: undefined,
-    getCallSites: undefined,
+    getCallSites,
+    markPromiseAsHandled: (promise: Promise<unknown>) => void promise.catch(() => {}),
     debuglog: () => Object.assign(() => {}, { enabled: false }),
   };
 }
 
-function streamModule() {
-  builtin('buffer');
-  // The main file of the package exports `Readable` where Node exports `Stream`.
-  const module = require('readable-stream/lib/stream.js');
-  // The package declares these functions, but does not implement them.
-  for (const name of ['Duplex', 'Readable', 'Writable'])
-    Object.assign(module[name], stubs(name, 'fromWeb toWeb'));
-  return module;
+/** The frames of the program, in the format of `util.getCallSites`. They name the bundle, and not its sources. */
+const getCallSites = (count: unknown) =>
+  callSites()
+    .filter((site) => site.getFileName() === PROGRAM_FILE)
+    .slice(0, typeof count === 'number' ? count : 10)
+    .map((site) => ({
+      functionName: site.getFunctionName() ?? '',
+      scriptId: '1',
+      scriptName: PROGRAM_FILE,
+      lineNumber: site.getLineNumber(),
+      columnNumber: site.getColumnNumber(),
+    }));
+
+/** Libraries use this in place of `tee` if it exists, so that the second branch gets copies of the chunks. */
+function ReadableStreamTee(stream: Stream, copies = false) {
+  const [first, second] = stream.tee();
+  if (!copies) return [first, second];
+  const transform = (chunk: Uint8Array, to: { enqueue(copy: unknown): void }) =>
+    to.enqueue(chunk instanceof Uint8Array ? new Uint8Array(chunk) : structuredClone(chunk));
+  return [first, second.pipeThrough(new (streams().TransformStream)({ transform }))];
 }
 
 /** `require` makes the bundler defer the code of a file until its first use. */
@@ -170,9 +185,9 @@ const MODULES: Readonly<Record<string, () => object>> = {
   'path/posix': () => builtin('path'),
   perf_hooks: () => ({ performance: globalThis.performance }),
   querystring: () => borrowed(native.querystring, words('decode encode escape parse stringify unescape')),
-  stream: streamModule,
+  stream: () => builtin('buffer') && streamModule(),
   'stream/promises': () => Reflect.get(builtin('stream'), 'promises'),
-  'stream/web': () => ({ ...streams() }),
+  'stream/web': () => ({ ...streams(), ReadableStreamTee }),
   string_decoder: () => builtin('buffer') && require('string_decoder/'),
   timers: () => ({ ...timers, promises: timerPromises }),
   'timers/promises': () => timerPromises,
@@ -205,6 +220,7 @@ const MODULES: Readonly<Record<string, () => object>> = {
     resourceLimits: {},
     SHARE_ENV: Symbol.for('nodejs.worker_threads.SHARE_ENV'),
     markAsUncloneable() {},
+    locks: Reflect.get(Reflect.get(globalThis, 'navigator'), 'locks'),
   }),
   'util/types': () => borrowed(native.util.types, Object.keys(native.util.types) as never[]),
   zlib: () => zlibModule(builtin),

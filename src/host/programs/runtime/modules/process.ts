@@ -15,14 +15,15 @@ import { uptime } from '../clock.js';
 import { FOLDER } from '../host.js';
 import { hooks, nextTick } from '../loop.js';
 
-const VERSION = '22.12.0';
+const VERSION = '26.15.1';
 /** An ordinary user, and not root. */
 export const USER = { uid: 1000, gid: 1000, username: 'node', homedir: FOLDER, shell: '/bin/sh' };
 
 const STUBS = `abort chdir cpuUsage dlopen getActiveResourcesInfo kill loadEnvFile memoryUsage resourceUsage umask
   availableMemory getgroups initgroups openStdin reallyExit setegid seteuid setgid setgroups setuid
-  setUncaughtExceptionCaptureCallback`;
-const OF_SOCKETS = `${STREAM_METHODS} address connect destroySoon ref resetAndDestroy setKeepAlive setNoDelay setTimeout unref`;
+  setUncaughtExceptionCaptureCallback addUncaughtExceptionCaptureCallback execve threadCpuUsage`;
+const OF_SOCKETS = `${STREAM_METHODS} address connect destroySoon getTypeOfService ref resetAndDestroy setKeepAlive
+  setNoDelay setTimeout setTypeOfService unref`;
 const MEASURING = `clearMarks clearMeasures eventLoopUtilization getEntries getEntriesByName getEntriesByType
   mark measure timerify toJSON addEventListener removeEventListener dispatchEvent`;
 
@@ -74,6 +75,9 @@ function hrtime([seconds = 0, nanoseconds = 0]: readonly number[] = []): readonl
   return [Math.floor(time / 1e9), time % 1e9];
 }
 
+const referencing = (name: 'ref' | 'unref') => (target?: Record<string | symbol, () => unknown>) =>
+  void (target?.[Symbol.for(`nodejs.${name}`)] ?? target?.[name])?.call(target);
+
 export function createProcess(builtin: (name: string) => unknown): object {
   const Emitter: typeof EventEmitter = require('events/');
   const process = new Emitter();
@@ -114,6 +118,9 @@ export function createProcess(builtin: (name: string) => unknown): object {
       ...stubs('process.report', 'writeReport'),
       getReport: () => ({ header: { glibcVersionRuntime: '2.36' }, sharedObjects: [] }),
     },
+    finalization: stubs('process.finalization', 'register registerBeforeExit unregister'),
+    ref: referencing('ref'),
+    unref: referencing('unref'),
     sourceMapsEnabled: false,
     constrainedMemory: () => 0,
     hasUncaughtExceptionCaptureCallback: () => false,

@@ -33,7 +33,7 @@ export class Resolver {
   }
 }
 const QUERIES = `cancel getServers resolve resolve4 resolve6 resolveAny resolveCaa resolveCname resolveMx resolveNaptr
-  resolveNs resolvePtr resolveSoa resolveSrv reverse setLocalAddress setServers`;
+  resolveNs resolvePtr resolveSoa resolveSrv resolveTlsa reverse setLocalAddress setServers`;
 define(Resolver.prototype, stubs('dns.Resolver', QUERIES));
 
 /** Sockets resolve names themselves. fastify looks up `localhost`, and node-redis checks whether its server's address is private. */

@@ -94,6 +94,10 @@ export class Server extends EventEmitter {
     return this;
   }
 
+  async [Symbol.asyncDispose](): Promise<void> {
+    if (this.listening) await new Promise((resolve) => this.close(resolve));
+  }
+
   address(): object | null {
     return this.#address && { ...this.#address };
   }

@@ -6,13 +6,14 @@
  */
 import type Streams from 'node:stream';
 import { native, system, unsupported, withCode } from '../border.js';
+import { streamModule } from '../modules/stream.js';
 
 export type Callback = (error?: Error | null) => void;
 export type Chunk = string | Uint8Array;
 export type Listener = Parameters<Streams['on']>[1];
 
 export const { Buffer } = globalThis;
-export const Stream: typeof Streams = require('readable-stream/lib/stream.js');
+export const Stream = streamModule();
 export const { Duplex, Readable } = Stream;
 export const { EventEmitter }: typeof import('node:events') = require('events/');
 

@@ -67,6 +67,9 @@ export class Socket extends Duplex {
   /** The stores of `AsyncLocalStorage` for the events of the connection. */
   _store: unknown;
   _hadError = false;
+  /** Whether the socket waits in the pool of an agent. It is destroyed without an error if anything arrives. */
+  _isFree = false;
+  #typeOfService = 0;
   #timer: ReturnType<typeof timers.setTimeout> | undefined;
   /** The callback of a write that is blocked until the connection's buffers have room. */
   #blocked: Callback | undefined;
@@ -140,7 +143,8 @@ export class Socket extends Duplex {
 
   #handle(event: SocketEvent): void {
     this.#timer?.refresh();
-    if (event.kind === 'data') {
+    if (this._isFree && !this.connecting && event.kind !== 'drained') this.destroy();
+    else if (event.kind === 'data') {
       this.bytesRead += event.bytes.length;
       if (!this.push(bufferOf(event.bytes))) this._setReading(false);
     } else if (event.kind === 'open') {
@@ -280,6 +284,15 @@ export class Socket extends Duplex {
 
   setKeepAlive(): this {
     return this;
+  }
+
+  setTypeOfService(value: number): this {
+    this.#typeOfService = value;
+    return this;
+  }
+
+  getTypeOfService(): number {
+    return this.#typeOfService;
   }
 
   ref(): this {
