@@ -115,7 +115,7 @@ export function generate(shape: Shape, atom: () => Atom): Operation[] {
   const active: (Active | undefined)[] = Array.from({ length: shape.clients }, () => undefined);
   const done: Operation[] = [];
   let position = 0;
-  for (let started = 0, busy = 0; started < shape.operations || busy > 0; ) {
+  for (let started = 0, busy = 0; started < shape.operations || busy > 0;) {
     const client = random(shape.clients);
     const one = active[client];
     if (one === undefined) {

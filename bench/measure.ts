@@ -17,7 +17,7 @@ const ROUNDS_MIN = 3;
 export function seedsPerSecond(work: (seed: string) => unknown, seconds: number): number {
   const rates: number[] = [];
   const until = usedMs() + seconds * 1000;
-  for (let seed = 1; usedMs() < until || rates.length < ROUNDS_MIN; ) {
+  for (let seed = 1; usedMs() < until || rates.length < ROUNDS_MIN;) {
     const began = usedMs();
     for (let i = 0; i < ROUND; i++) work(String(seed++));
     if (seed > WARM_UP) rates.push((ROUND / (usedMs() - began)) * 1000);

@@ -21,7 +21,7 @@ async function measure(file: string, settings: readonly string[]) {
   const { scenario, models } = await loadScenario(file, settingsOf(settings));
   const run = () =>
     simulate(scenario, models, { seed: '1', engine: 'general', histories: 'needed', isShown: false }).record;
-  for (let events = 0; events < WARM_UP_EVENTS; ) events += run().events;
+  for (let events = 0; events < WARM_UP_EVENTS;) events += run().events;
   const profiler = new GCProfiler();
   profiler.start();
   const before = getHeapStatistics().used_heap_size;

@@ -127,7 +127,7 @@ function latenciesOf(histogram: Uint32Array): Latencies {
   const requests = histogram.reduce((sum, count) => sum + count, 0);
   const quantile = (share: number) => {
     let bucket = 0;
-    for (let seen = histogram[0]!; seen < share * requests; ) seen += histogram[++bucket]!;
+    for (let seen = histogram[0]!; seen < share * requests;) seen += histogram[++bucket]!;
     return (bucket + 0.5) / BUCKETS_PER_MS;
   };
   return { requests, p50Ms: quantile(0.5), p99Ms: quantile(0.99) };

@@ -31,7 +31,7 @@ export async function generate(port: number, load: Load, settings: Settings): Pr
   const samples: Sample[] = [];
   let sent = 0;
   let inFlight = 0;
-  for (let at = 0; at < load.duration || samples.length < sent; ) {
+  for (let at = 0; at < load.duration || samples.length < sent;) {
     const arrival = at;
     const due = began + 1000 * at;
     // Timers have a resolution of 1 ms, so a request may leave that much early. It then counts from its departure.
@@ -47,7 +47,7 @@ export async function generate(port: number, load: Load, settings: Settings): Pr
     });
     at -= Math.log(1 - Math.random()) / load.ratePerS;
   }
-  for (const end = performance.now() + LINGER_MS; inFlight > 0 && performance.now() < end; ) await sleep(10);
+  for (const end = performance.now() + LINGER_MS; inFlight > 0 && performance.now() < end;) await sleep(10);
   client.close();
   return samples;
 }

@@ -24,8 +24,7 @@ export interface Operation {
 }
 
 export type Outcome =
-  | { readonly ok: true; readonly value: Json }
-  | { readonly ok: false; readonly error: string };
+  { readonly ok: true; readonly value: Json } | { readonly ok: false; readonly error: string };
 
 /** The last operation of a session and its outcome, which is returned again if the client retries. */
 export interface Session {

@@ -6,14 +6,7 @@ import type { Block } from './page.js';
  * A list whose items have falling importance. `rows` does not count the key rows of a table. * `explanation` has the essential findings, which say what failed and why.
  */
 export type List =
-  | 'question'
-  | 'warnings'
-  | 'assumed'
-  | 'checks'
-  | 'rows'
-  | 'findings'
-  | 'explanation'
-  | 'steps';
+  'question' | 'warnings' | 'assumed' | 'checks' | 'rows' | 'findings' | 'explanation' | 'steps';
 
 /** Further rows of a table are omitted before any finding. */
 export const MAIN_ROWS = 16;

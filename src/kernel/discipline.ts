@@ -8,11 +8,4 @@
  * the jobs in turn, and a full queue sheds the newest job of the key with the most waiting jobs.
  */
 export type Discipline =
-  | 'fifo'
-  | 'lifo'
-  | 'random'
-  | 'fair'
-  | 'priority'
-  | 'preemptive'
-  | 'processor-sharing'
-  | 'srpt';
+  'fifo' | 'lifo' | 'random' | 'fair' | 'priority' | 'preemptive' | 'processor-sharing' | 'srpt';

@@ -10,12 +10,6 @@
  * - `revoked`: the caller has lost the right to make the request, so no call policy retries it.
  */
 export type ErrorCode =
-  | 'timeout'
-  | 'refused'
-  | 'not-primary'
-  | 'aborted'
-  | 'deadlock'
-  | 'known-null'
-  | 'revoked';
+  'timeout' | 'refused' | 'not-primary' | 'aborted' | 'deadlock' | 'known-null' | 'revoked';
 
 export const isAbort = (code: ErrorCode | undefined): boolean => code === 'aborted' || code === 'deadlock';

@@ -25,8 +25,7 @@ export interface ExpressionProblem extends QuantityProblem {
 
 /** A parsed value, or a problem. */
 export type Read<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly problem: ExpressionProblem };
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly problem: ExpressionProblem };
 
 /** Parses several items; stops at the first problem. */
 export function readEach<T, U>(items: readonly T[], read: (item: T) => Read<U>): Read<readonly U[]> {

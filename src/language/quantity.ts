@@ -28,8 +28,7 @@ export interface UnknownName {
 }
 
 export type QuantityResult =
-  | { readonly ok: true; readonly value: number }
-  | { readonly ok: false; readonly problem: QuantityProblem };
+  { readonly ok: true; readonly value: number } | { readonly ok: false; readonly problem: QuantityProblem };
 
 /** A unit: the number written is multiplied by a power of ten and a factor. */
 interface Unit {

@@ -82,7 +82,7 @@ function neededArguments(data: object, keyword: Variant): ReadonlySet<string> {
   const needed = new Set(
     specs.flatMap(([key, spec]) => (spec.byDefault !== undefined && isDefault(values[key], spec) ? [] : key)),
   );
-  for (let before = -1; keyword.fit !== undefined && needed.size > before; ) {
+  for (let before = -1; keyword.fit !== undefined && needed.size > before;) {
     before = needed.size;
     const fitted = keyword.fit(data, (key) => needed.has(key)) as typeof values;
     for (const [key] of specs) if (fitted[key] !== values[key]) needed.add(key);

@@ -19,15 +19,7 @@
  * - `cost`: the system costs too much, or has too many nodes.
  */
 export type FailureKind =
-  | 'latency'
-  | 'errors'
-  | 'overload'
-  | 'imbalance'
-  | 'retries'
-  | 'collapse'
-  | 'faults'
-  | 'safety'
-  | 'cost';
+  'latency' | 'errors' | 'overload' | 'imbalance' | 'retries' | 'collapse' | 'faults' | 'safety' | 'cost';
 
 /**
  * What a change alters. `limit` and `hardware` are the size of a resource, and only hardware has to be bought.

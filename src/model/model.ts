@@ -155,16 +155,7 @@ export interface NamedGroup {
 }
 
 type ComponentKind =
-  | 'client'
-  | 'balancer'
-  | 'proxy'
-  | 'service'
-  | 'function'
-  | 'consumer'
-  | 'cache'
-  | 'store'
-  | 'queue'
-  | 'log';
+  'client' | 'balancer' | 'proxy' | 'service' | 'function' | 'consumer' | 'cache' | 'store' | 'queue' | 'log';
 
 /** Faults of nodes and messages that some protocols do not tolerate. */
 export type FaultKind =

@@ -90,11 +90,7 @@ type CountDefault = number | 'unlimited' | 'none';
  * `none` requires the value `none`; see {@link orNone}.
  */
 export type ParamCondition =
-  | readonly (string | boolean)[]
-  | { readonly above: number }
-  | 'limited'
-  | 'named'
-  | 'none';
+  readonly (string | boolean)[] | { readonly above: number } | 'limited' | 'named' | 'none';
 
 /** Conditions by parameter, which must all hold. */
 export type ParamConditions<P> = { readonly [K in keyof P]?: ParamCondition };

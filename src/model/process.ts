@@ -93,4 +93,6 @@ export type Wait =
 export type Resumed = unknown;
 
 /** A generator that runs in simulated time and returns a `T`. Call one process from another with `yield*`. */
-export type Process<T = void> = Generator<Wait, T, Resumed>;
+export interface Process<T = void> extends Pick<Generator<Wait, T, Resumed>, 'next' | 'return' | 'throw'> {
+  [Symbol.iterator](): Process<T>;
+}

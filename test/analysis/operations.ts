@@ -1,5 +1,5 @@
 /** Builds operations for tests from times in milliseconds, and generates random operations for property tests. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Operation, Outcome } from '../../src/analysis/history/history.js';
 
 export const MS = 1_000_000;

@@ -14,13 +14,13 @@ import { assertEnginesAgree } from './property.js';
 const SYSTEMS = effort(25, 100);
 const SEEDS = Array.from({ length: effort(1, 50) }, (_, i) => i + 1);
 
-test.each(partOf(SEEDS))(`the ${SYSTEMS} generated systems of seed %i agree`, (seed) => {
-  expect(assertEnginesAgree(SYSTEMS, seed)).toBeGreaterThan(100 * SYSTEMS);
+test.each(partOf(SEEDS))(`the ${SYSTEMS} generated systems of seed %i agree`, async (seed) => {
+  expect(await assertEnginesAgree(SYSTEMS, seed)).toBeGreaterThan(100 * SYSTEMS);
 });
 
 describe.each(['brokers', 'databases', 'pipelines'] as const)('the generated %s', (family) => {
-  test.each(partOf(SEEDS.slice(0, 12)))('of seed %i agree', (seed) => {
-    expect(assertEnginesAgree(SYSTEMS, seed, family)).toBeGreaterThan(100 * SYSTEMS);
+  test.each(partOf(SEEDS.slice(0, 12)))('of seed %i agree', async (seed) => {
+    expect(await assertEnginesAgree(SYSTEMS, seed, family)).toBeGreaterThan(100 * SYSTEMS);
   });
 });
 

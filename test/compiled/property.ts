@@ -1,6 +1,6 @@
 /** The property that both engines agree on generated systems. `SHRINK=1` makes a failing system as small as possible. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compareEngines } from './difference.js';
 import { BACKLOG, CACHED, SPILLING, scenarioOf, TIED, TIMING_OUT } from './shortcuts.js';
 import { FAMILIES, readSystem } from './systems.js';
@@ -10,12 +10,12 @@ import { FAMILIES, readSystem } from './systems.js';
  *
  * @throws an error whose cause has the first difference, and the text of the scenario file
  */
-export function assertEnginesAgree(
+export async function assertEnginesAgree(
   count: number,
   seed: number,
   family: keyof typeof FAMILIES = 'systems',
   shrinks = process.env.SHRINK !== undefined,
-): number {
+): Promise<number> {
   let all = 0;
   const agree = fc.property(
     FAMILIES[family] as fc.Arbitrary<object>,
@@ -29,7 +29,13 @@ export function assertEnginesAgree(
       if (difference !== undefined) throw new Error(`${difference}\n${read.text}`);
     },
   );
-  fc.assert(agree, { numRuns: count, seed, unbiased: true, maxSkipsPerRun: 1, endOnFailure: !shrinks });
+  await fc.assert(agree, {
+    numRuns: count,
+    seed,
+    plugins: [fc.unbiased()],
+    maxSkipsPerRun: 1,
+    endOnFailure: !shrinks,
+  });
   return all;
 }
 

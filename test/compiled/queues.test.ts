@@ -1,6 +1,6 @@
 /** The queues and the loop of the compiled tier, against plain lists. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createStreams } from '../../src/kernel/random.js';
 import { Action, Loop } from '../../src/sim/compiled/loop.js';
@@ -12,7 +12,7 @@ const steps = fc.array(fc.option(fc.nat(8), { freq: 3 }), { maxLength: 150, size
 test.each([
   ['a heap gives its entries by instant, and ties by their number', Heap<number>, true],
   ['a FIFO queue gives its entries in the order of their arrival', EventFifo<number>, false],
-])('%s', (_, Queue, isSorted) => {
+])('%s', async (_, Queue, isSorted) => {
   const holds = fc.property(steps, (all) => {
     const queue = new Queue();
     const list: (readonly [number, number])[] = [];
@@ -26,7 +26,7 @@ test.each([
     }
     expect([queue.size, queue.at]).toEqual([0, Infinity]);
   });
-  fc.assert(holds, { numRuns: 40, seed: 1 });
+  await fc.assert(holds, { numRuns: 40, seed: 1 });
 });
 
 test('a FIFO queue visits the entries that are left, wherever its blocks end', () => {

@@ -4,7 +4,8 @@
  * Most times are a few whole milliseconds, and most limits are small, so that ties, timeouts and overload are common.
  */
 
-import fc, { type Arbitrary } from 'fast-check';
+import type { Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { parsed } from '../support/evaluated.js';
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { LinearizabilityCheck } from '../../src/analysis/check/evaluation.js';
 import type { Result, Row } from '../../src/analysis/results/result.js';
@@ -351,7 +351,7 @@ describe('rows', () => {
       expect(each).toMatchObject({ ciLow: null, ciHigh: null, runs: 1 });
   });
 
-  test('have intervals that contain the value, and ratios between 0 and 1', () => {
+  test('have intervals that contain the value, and ratios between 0 and 1', async () => {
     const load = fc.array(
       fc.record({
         n: fc.integer({ min: 20, max: 200 }),
@@ -360,7 +360,7 @@ describe('rows', () => {
       }),
       { minLength: 2, maxLength: 4 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(load, (loads) => {
         const records = loads.map(({ n, took, errors }, run) =>
           record(

@@ -1,5 +1,5 @@
 /** The loop over seeds runs each seed once, yields outcomes in seed order, and stops when there are enough. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { FinishedRun, Point } from '../../src/experiment/run/job.js';
 import { AHEAD_MAX, type Executor, type Job, runAll } from '../../src/experiment/run/runs.js';
@@ -36,7 +36,7 @@ const delays = fc.array(fc.integer({ min: 0, max: 20 }), { maxLength: 30 });
 
 test('runs start and are yielded in seed order, until the consumer has enough', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       delays,
       fc.integer({ min: 1, max: 5 }),
       fc.integer({ min: 1, max: 40 }),

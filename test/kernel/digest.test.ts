@@ -1,5 +1,5 @@
 /** The digest depends on every field of every event, and on their order. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { combineDigests, createDigest, type Digest } from '../../src/kernel/digest.js';
 import type { Json } from '../../src/kernel/json.js';
@@ -18,8 +18,8 @@ const ofEvents = (events: readonly Event[]) =>
   });
 
 describe('events', () => {
-  test('the same events give the same digest, and reading it as hex does not change it', () => {
-    fc.assert(
+  test('the same events give the same digest, and reading it as hex does not change it', async () => {
+    await fc.assert(
       fc.property(fc.array(event), (events) => {
         const watched = of((digest) => {
           for (const e of events) {
@@ -34,14 +34,14 @@ describe('events', () => {
     );
   });
 
-  test('changing any field of any event changes the digest', () => {
+  test('changing any field of any event changes the digest', async () => {
     const change = fc.record({
       events: fc.array(event, { minLength: 1, maxLength: 20 }),
       which: fc.nat(),
       part: fc.nat(3),
       by: fc.integer({ min: 1, max: 1000 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(change, ({ events, which, part, by }) => {
         const changed = events.map((e) => e.slice() as [number, number, number, number]);
         const target = changed[which % events.length]!;
@@ -76,10 +76,10 @@ describe('events', () => {
 });
 
 describe('values', () => {
-  test('JSON values have equal digests if and only if they print the same', () => {
+  test('JSON values have equal digests if and only if they print the same', async () => {
     const json = fc.jsonValue({ maxDepth: 3 }) as fc.Arbitrary<Json>;
     const digest = (value: Json) => of((d) => d.json(value));
-    fc.assert(
+    await fc.assert(
       fc.property(json, json, (a, b) => {
         const alike = JSON.stringify(a) === JSON.stringify(b);
         // JSON prints -0 as 0, but the digest distinguishes them.

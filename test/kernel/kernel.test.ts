@@ -1,6 +1,6 @@
 /** Tests the event loop: event order, cancellation, limits, shuffled ties, and equal results with both event queues. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createDigest } from '../../src/kernel/digest.js';
 import { InvariantViolation } from '../../src/kernel/invariant.js';
@@ -97,8 +97,8 @@ describe('cancellation', () => {
     kernel.cancel(third);
   });
 
-  test('a stale handle never cancels the event that reused its slot (property)', () => {
-    fc.assert(
+  test('a stale handle never cancels the event that reused its slot (property)', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.record({ delay: fc.nat(3), cancel: fc.nat(40) }), { maxLength: 40 }),
         (steps) => {
@@ -264,8 +264,8 @@ describe('the fast queue and the reference queue', () => {
     return `${digest.hex()} ${kernel.events} ${kernel.now}`;
   }
 
-  test('give the same digest for any program, also where events skip the queue', () => {
-    fc.assert(
+  test('give the same digest for any program, also where events skip the queue', async () => {
+    await fc.assert(
       fc.property(program, (p) => digestOf(p, 'fast') === digestOf(p, 'heap')),
       { numRuns: 150, seed: 1 },
     );

@@ -1,5 +1,5 @@
 /** Compares the deterministic math functions with high-precision references and with `Math`, including edge cases. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   erf,
@@ -103,18 +103,18 @@ describe('results are within 1 ulp of Math', () => {
     ['exp', exp, Math.exp],
     ['expm1', expm1, Math.expm1],
   ];
-  test.each(cases)('%s of any double', (_, ours, theirs) => {
-    fc.assert(
+  test.each(cases)('%s of any double', async (_, ours, theirs) => {
+    await fc.assert(
       fc.property(fc.double(), (x) => near(ours(x), theirs(x))),
       { numRuns: 20_000, seed: 1 },
     );
   });
-  test('pow of any two doubles', () => {
-    fc.assert(
+  test('pow of any two doubles', async () => {
+    await fc.assert(
       fc.property(fc.double(), fc.double(), (x, y) => near(pow(x, y), x ** y)),
       { numRuns: 20_000, seed: 1 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.double({ min: 0, max: 3 }), fc.double({ min: -300, max: 300 }), (x, y) =>
         near(pow(x, y), x ** y),
       ),

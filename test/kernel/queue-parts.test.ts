@@ -33,8 +33,8 @@ function layOut({ instants, past }: Layout): { rung: Rung; spread: Spread } {
 }
 
 describe('rung', () => {
-  it('assigns the instants on both sides of each bucket boundary to the correct buckets', () => {
-    fc.assert(
+  it('assigns the instants on both sides of each bucket boundary to the correct buckets', async () => {
+    await fc.assert(
       fc.property(layout, (input) => {
         const { rung } = layOut(input);
         for (let bucket = 0; bucket <= rung.last; bucket++) {
@@ -49,8 +49,8 @@ describe('rung', () => {
     );
   });
 
-  it('covers every instant it is laid out for, and no bucket reaches past its end', () => {
-    fc.assert(
+  it('covers every instant it is laid out for, and no bucket reaches past its end', async () => {
+    await fc.assert(
       fc.property(layout, (input) => {
         const { rung } = layOut(input);
         for (const at of input.instants) {
@@ -66,8 +66,8 @@ describe('rung', () => {
     );
   });
 
-  it('is at least eight times finer than the time range of its entries', () => {
-    fc.assert(
+  it('is at least eight times finer than the time range of its entries', async () => {
+    await fc.assert(
       fc.property(layout, (input) => {
         const { rung, spread } = layOut(input);
         fc.pre(spread.max > spread.min);
@@ -77,8 +77,8 @@ describe('rung', () => {
     );
   });
 
-  it('puts most of its instants into buckets of equal width', () => {
-    fc.assert(
+  it('puts most of its instants into buckets of equal width', async () => {
+    await fc.assert(
       fc.property(layout, (input) => {
         const { rung } = layOut(input);
         const rest = rung.start + rung.last * rung.width;

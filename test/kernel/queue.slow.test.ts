@@ -4,6 +4,7 @@
  */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runDetailsOf } from '../../src/host/testing/run-details.js';
 import { createFastQueue } from '../../src/kernel/queue/fast.js';
 import { createReferenceQueue } from '../../src/kernel/queue/reference.js';
 import type { EventQueue } from '../../src/kernel/queue.js';
@@ -19,7 +20,7 @@ const QUEUES: Readonly<Record<string, () => EventQueue>> = {
 const RUNS = { numRuns: 300, seed: 20_261 } as const;
 
 /** A script gives the same results on the queue as on a sorted list. */
-function agreesWithSortedList(create: () => EventQueue): fc.IProperty<[Script]> {
+function agreesWithSortedList(create: () => EventQueue): fc.Property<[Script]> {
   return fc.property(script, (steps) => {
     expect(playScript(create(), steps)).toEqual(playScript(createSortedQueue(), steps));
   });
@@ -96,18 +97,18 @@ describe.each(Object.entries(QUEUES))('event queue: %s', (_, create) => {
     expect(queue.size).toBe(0);
   });
 
-  it('gives the same results as a sorted list for any script', () => {
-    fc.assert(agreesWithSortedList(create), RUNS);
+  it('gives the same results as a sorted list for any script', async () => {
+    await fc.assert(agreesWithSortedList(create), RUNS);
   });
 });
 
 describe('the script property', () => {
-  it('holds for the correct version of the broken queues', () => {
-    fc.assert(agreesWithSortedList(createRightListQueue), RUNS);
+  it('holds for the correct version of the broken queues', async () => {
+    await fc.assert(agreesWithSortedList(createRightListQueue), RUNS);
   });
 
   it.each(Object.entries(BROKEN_QUEUES))('catches a queue that %s', (_, create) => {
-    const outcome = fc.check(agreesWithSortedList(create), RUNS);
+    const outcome = runDetailsOf(agreesWithSortedList(create), RUNS);
     expect(outcome.failed).toBe(true);
   });
 });

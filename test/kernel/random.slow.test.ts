@@ -1,5 +1,5 @@
 /** Named streams have fixed values, are independent and uniform, and use only the seeded generator. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { createStreams, type Stream } from '../../src/kernel/random.js';
 import { chiSquare } from './goodness.js';
@@ -17,8 +17,8 @@ test('requesting a stream again continues its sequence', () => {
 describe('independence', () => {
   const names = fc.uniqueArray(fc.string({ maxLength: 12 }), { minLength: 1, maxLength: 8 });
 
-  test("creating and using other streams never changes a stream's draws", () => {
-    fc.assert(
+  test("creating and using other streams never changes a stream's draws", async () => {
+    await fc.assert(
       fc.property(fc.string(), names, fc.array(fc.nat(7), { maxLength: 60 }), (seed, names, turns) => {
         const together = createStreams(seed);
         const drawn = new Map<string, number[]>(names.map((name) => [name, []]));

@@ -1,6 +1,7 @@
 /** Re-armed timers fire as if each reset cancelled and rescheduled them, but keep only one queue entry each. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { runDetailsOf } from '../../src/host/testing/run-details.js';
 import { createKernel, type Handle, type Kernel } from '../../src/kernel/kernel.js';
 import { createFastQueue } from '../../src/kernel/queue/fast.js';
 import { createStreams } from '../../src/kernel/random.js';
@@ -108,12 +109,12 @@ describe('differential', () => {
       expect(play(s, make)).toEqual(play(s, naive));
     });
 
-  test('re-armed timers fire as if they were cancelled and rescheduled', () => {
-    fc.assert(firesAlike(rearming), { numRuns: 500, seed: 1 });
+  test('re-armed timers fire as if they were cancelled and rescheduled', async () => {
+    await fc.assert(firesAlike(rearming), { numRuns: 500, seed: 1 });
   });
 
   test('negative control: timers that cannot move to an earlier time are detected', () => {
-    expect(fc.check(firesAlike(ignoringEarlier), { numRuns: 500, seed: 1 }).failed).toBe(true);
+    expect(runDetailsOf(firesAlike(ignoringEarlier), { numRuns: 500, seed: 1 }).failed).toBe(true);
   });
 });
 

@@ -91,8 +91,8 @@ const kinds: readonly (readonly [QuantityKind, fc.Arbitrary<number>])[] = [
   ['bandwidth', fc.double({ min: 0, max: 1e18, noNaN: true })],
 ];
 
-test.each(kinds)('%s: notation reads back exactly', (kind, values) => {
-  fc.assert(
+test.each(kinds)('%s: notation reads back exactly', async (kind, values) => {
+  await fc.assert(
     fc.property(values, (one) => {
       const read = parseQuantity(kind, notation(kind, one));
       expect(read).toEqual({ ok: true, value: one + 0 });
@@ -106,8 +106,8 @@ test('control: a rounded display value does not read back exactly', () => {
   expect(read).not.toEqual({ ok: true, value: 123_456_789 });
 });
 
-test('any text gives either a value or an error message', () => {
-  fc.assert(
+test('any text gives either a value or an error message', async () => {
+  await fc.assert(
     fc.property(
       fc.string(),
       fc.constantFrom<QuantityKind>('duration', 'ratio', 'rate', 'size', 'bandwidth'),

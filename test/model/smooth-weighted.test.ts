@@ -1,5 +1,6 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { runDetailsOf } from '../../src/host/testing/run-details.js';
 import { type Candidate, smoothWeighted } from '../../src/model/index.js';
 
 const serversOf = (count: number): Candidate[] =>
@@ -38,9 +39,9 @@ const agrees = (isTold: boolean) =>
     });
   });
 
-test('the picks are those of the definition, if the picker learns of each restriction', () => {
-  fc.assert(agrees(true), { seed: 1 });
-  expect(fc.check(agrees(false), { seed: 1, endOnFailure: true }).failed).toBe(true);
+test('the picks are those of the definition, if the picker learns of each restriction', async () => {
+  await fc.assert(agrees(true), { seed: 1 });
+  expect(runDetailsOf(agrees(false), { seed: 1, endOnFailure: true }).failed).toBe(true);
 });
 
 test('a pick among 10,000 servers examines a few', () => {

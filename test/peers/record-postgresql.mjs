@@ -59,7 +59,7 @@ const [admin, ...connections] = await Promise.all(['admin', 'T1', 'T2', 'T3'].ma
 
 /** Waits until each statement has ended, or has been blocked for longer than the deadlock timeout. */
 async function settle() {
-  for (let quiet = 0; quiet < 12; ) {
+  for (let quiet = 0; quiet < 12;) {
     await sleep(4);
     const busy = connections.filter(({ line }) => line !== undefined);
     if (busy.length === 0) return;

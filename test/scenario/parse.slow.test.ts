@@ -317,8 +317,8 @@ function evaluate(text: string): void {
     expect(line.length).toBeLessThanOrEqual(80);
 }
 
-test('damaged text never throws, and every problem has a position', () => {
-  fc.assert(fc.property(mutated, evaluate), { seed: 11, numRuns: effort(100, 200) });
+test('damaged text never throws, and every problem has a position', async () => {
+  await fc.assert(fc.property(mutated, evaluate), { seed: 11, numRuns: effort(100, 200) });
 });
 
 test.each(['model', 'code'])('a group whose %s has no value is an error, and is not dropped', (key) => {
@@ -327,12 +327,15 @@ test.each(['model', 'code'])('a group whose %s has no value is an error, and is 
   });
 });
 
-test('any text never throws', () => {
-  fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 200 }), evaluate), { seed: 12, numRuns: 200 });
+test('any text never throws', async () => {
+  await fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 200 }), evaluate), {
+    seed: 12,
+    numRuns: 200,
+  });
 });
 
-test('control: most damaged files are rejected, so the property above is not vacuous', () => {
-  const samples = fc.sample(mutated, { seed: 11, numRuns: 100 });
+test('control: most damaged files are rejected, so the property above is not vacuous', async () => {
+  const samples = await fc.sample(mutated, { seed: 11, numRuns: 100 });
   expect(samples.filter((text) => !read(text).ok).length).toBeGreaterThan(50);
 });
 

@@ -11,8 +11,8 @@ test('the example survives printing', () => {
   expect(parsed(printScenario(base, models))).toStrictEqual(base);
 });
 
-test('any scenario survives printing', () => {
-  fc.assert(
+test('any scenario survives printing', async () => {
+  await fc.assert(
     fc.property(scenarios, (one) => {
       const text = printScenario(one, models);
       const nodes = one.nodes.map((group) => withTimeouts(group, models));

@@ -1,5 +1,5 @@
 /** Lists and ranges of values to sweep over, and the numbers in them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MOST_VALUES, parseValues } from '../../src/scenario/sweep-values.js';
 import { sweptNumbers } from '../../src/scenario/swept-number.js';
@@ -54,9 +54,9 @@ describe('values', () => {
     expect(values(text)).toMatchObject({ offset, expected: expect.stringContaining(expected) });
   });
 
-  test('a range includes its ends and is monotonic for any number of steps', () => {
+  test('a range includes its ends and is monotonic for any number of steps', async () => {
     const end = fc.integer({ min: -1_000_000, max: 1_000_000 });
-    fc.assert(
+    await fc.assert(
       fc.property(end, end, fc.integer({ min: 2, max: 60 }), fc.boolean(), (a, b, steps, asTime) => {
         fc.pre(a !== b);
         const unit = asTime ? 'ms' : '';

@@ -79,13 +79,13 @@ const files = fc
   );
 const SAMPLE = { seed: 1, numRuns: effort(25, 1000) };
 
-test('a printed file states, pins and leaves out the same times', () => {
+test('a printed file states, pins and leaves out the same times', async () => {
   const factsOf = (each: Scenario) => ({ ...timesOf(each), ...each.timing, timers: [] });
   const property = fc.property(files, (text) => {
     const scenario = read(text);
     expect(factsOf(read(printScenario(scenario, models)))).toEqual(factsOf(scenario));
   });
-  fc.assert(property, SAMPLE);
+  await fc.assert(property, SAMPLE);
 });
 
 test('a repetition that was removed stays removed in the printed file', () => {
@@ -94,7 +94,7 @@ test('a repetition that was removed stays removed in the printed file', () => {
   expect(faults.map(({ at }) => at / SECOND)).toEqual([1, 21]);
 });
 
-test('the settings for other times give the same scenario and the same run', () => {
+test('the settings for other times give the same scenario and the same run', async () => {
   const seconds = (...values: number[]) => fc.constantFrom(...values.map((each) => each * SECOND));
   const times = fc.record({
     warmUp: seconds(0, 8),
@@ -107,7 +107,7 @@ test('the settings for other times give the same scenario and the same run', () 
     const variant = withTimes(stated, other);
     expect(factsOf(read(text, timeSettings(stated, variant)))).toEqual(factsOf(variant));
   });
-  fc.assert(property, SAMPLE);
+  await fc.assert(property, SAMPLE);
 });
 
 test('a move leaves out pinned faults and those at the start', () => {

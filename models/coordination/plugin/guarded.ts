@@ -61,7 +61,7 @@ export function* runGuarded(execution: Execution, body: RunStep, held: Held, par
   const firstCheck = ctx.monotonicClock() + held.validFor();
   let result = LOST;
   function* work(): Process<CallResult> {
-    result = yield* inner as Process<CallResult>;
+    result = yield* inner;
     return DONE;
   }
   reportAdmission(execution.request, ctx);
@@ -82,7 +82,7 @@ export function* runGuarded(execution: Execution, body: RunStep, held: Held, par
  * that is paused when its lease ends therefore continues until the next check, a third of a lease later.
  */
 function* watch(held: Held, firstCheck: Duration, params: Params, ctx: Ctx): Process<CallResult> {
-  for (let due = firstCheck; ; ) {
+  for (let due = firstCheck; ;) {
     yield* ctx.sleep(Math.max(0, due - ctx.monotonicClock()));
     const wasPaused = ctx.monotonicClock() - due > PAUSE_MIN;
     const left = held.validFor();

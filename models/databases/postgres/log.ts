@@ -104,7 +104,7 @@ function resultOf(output: readonly Frame[]): string {
 
 function valuesOf({ body }: Frame): string[] {
   const values: string[] = [];
-  for (let at = 2; values.length < int16At(body, 0); ) {
+  for (let at = 2; values.length < int16At(body, 0);) {
     const length = int32At(body, at);
     values.push(length < 0 ? 'NULL' : body.slice(at + 4, at + 4 + length));
     at += 4 + Math.max(0, length);

@@ -104,7 +104,7 @@ const COLUMN_BYTES = 18;
 /** A table that a program creates has another object id in each run. */
 function withoutTableIds(body: string): string {
   let result = body.slice(0, 2);
-  for (let at = 2; at < body.length; ) {
+  for (let at = 2; at < body.length;) {
     const end = body.indexOf('\0', at) + 1;
     const name = body.slice(body.startsWith(PREFIX, at) ? at + PREFIX.length : at, end);
     result += name + int32(0) + body.slice(end + 4, end + COLUMN_BYTES);

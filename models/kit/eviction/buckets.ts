@@ -60,7 +60,7 @@ export class Buckets {
   sample(count: number, random: () => number): Slot[] {
     const slots: Slot[] = [];
     let bucket = Math.floor(random() * this.heads.length);
-    for (let seen = 0; seen < Math.min(count, this.count); ) {
+    for (let seen = 0; seen < Math.min(count, this.count);) {
       bucket = this.after(bucket);
       for (let slot = this.heads[bucket]!; slot !== NONE; slot = this.older(slot), seen++) {
         const at = seen < count ? seen : Math.floor(random() * (seen + 1));

@@ -53,7 +53,7 @@ export function roll(
     }
   };
   const floor = desired - unavailable;
-  for (let before = -1; before !== totalOf(old); ) {
+  for (let before = -1; before !== totalOf(old);) {
     before = totalOf(old);
     grow();
     const spare = totalOf(sets) - floor - (target.size - availableIn(target));

@@ -42,7 +42,7 @@ export function forgetPublishes({ replicas }: State): void {
 function retainedFrom({ log }: Partition, ctx: Ctx): number {
   const { retention, retentionSize, recordSize } = ctx.params;
   let start = log.end - Math.floor(retentionSize / recordSize);
-  for (let offset = log.start; offset < log.end; ) {
+  for (let offset = log.start; offset < log.end;) {
     const batch = log.read(offset, log.end, 1)[0]!;
     if (ctx.wallClock() - batch.records.at(-1)!.timestamp <= retention) break;
     offset = endOf(batch);

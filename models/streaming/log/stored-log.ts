@@ -94,7 +94,7 @@ export class StoredLog {
    */
   static pack(logs: readonly StoredLog[], offset: number): number {
     const end = Math.min(...logs.map(({ highWatermark }) => highWatermark));
-    for (let from = Math.max(offset, ...logs.map(({ start }) => start)); ; ) {
+    for (let from = Math.max(offset, ...logs.map(({ start }) => start)); ;) {
       const starts = logs.map((log) => log.indexOf(from));
       const [own, ...others] = logs.map((log, i) =>
         log.batches.slice(starts[i], starts[i]! + SEGMENT_BATCHES),

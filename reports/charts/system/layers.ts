@@ -73,7 +73,7 @@ export function layersOf(shape: Shape, limit: number) {
     const bottom = ofNode[arcs[i]!.to]!;
     const choices = Array.from({ length: span(i) }, (_, n) => bottom.layer - 1 - 2 * n);
     const labelled = greatest(choices, (layer) => -Math.max(breadthOf(layers[layer]!), 500));
-    for (let upper = top; upper !== bottom; ) {
+    for (let upper = top; upper !== bottom;) {
       const layer = upper.layer + 1;
       const lower =
         layer === bottom.layer ? bottom : add(layer === labelled ? shape.edges[i]!.label : LANE, layer);

@@ -173,7 +173,7 @@ function wantedIn(operations: readonly Operation[], spec: Specification): Uint8A
     if (operation.outcome === 'ok') want(i);
     else if (operation.outcome === 'info' && spec.isRead?.(operation) !== true) open.push(i);
   });
-  for (let before = -1; before !== named.size; ) {
+  for (let before = -1; before !== named.size;) {
     before = named.size;
     for (const i of open) {
       const left = leaves?.(operations[i]!);

@@ -93,7 +93,7 @@ function addNeeds(
 
 /** Marks a value as needed, together with the earlier values of its compare-and-set chain. */
 function markNeeded(values: ReadonlyMap<Key, Value>, needed: Value): void {
-  for (let value: Value | undefined = needed; value?.isNeeded === false; ) {
+  for (let value: Value | undefined = needed; value?.isNeeded === false;) {
     value.isNeeded = true;
     value = value.expected === undefined ? undefined : values.get(value.expected);
   }

@@ -34,7 +34,7 @@ export function readJsonlHistory(text: string, unit?: TimeUnit): HistoryText {
 
 function readLines(text: string, collector: EventCollector): void {
   let line = 0;
-  for (let from = text.charCodeAt(0) === 0xfeff ? 1 : 0; from < text.length; ) {
+  for (let from = text.charCodeAt(0) === 0xfeff ? 1 : 0; from < text.length;) {
     const newline = text.indexOf('\n', from);
     const end = newline === -1 ? text.length : newline;
     line++;

@@ -50,7 +50,7 @@ export function reportVersion({ reports }: OrderRecord, key: Json, value: Json, 
 /** The values of each key, the oldest first. */
 export function orderedVersions({ reports }: OrderRecord): readonly VersionsOfKey[] {
   const keys = new Map<Json, { readonly key: Json; readonly versions: Map<Json, Version> }>();
-  for (let at = 0; at < reports.length; ) {
+  for (let at = 0; at < reports.length;) {
     const key = reports[at]!;
     const end = at + 3 + (reports[at + 2] as number);
     const known = keys.get(mapKeyOf(key)) ?? { key, versions: new Map() };

@@ -60,7 +60,7 @@ export function createGrid(
 /** The index of the cell that contains an instant. All instants from the last border on share one cell. */
 export function cellAt({ borders }: Pick<Grid, 'borders'>, at: Instant): number {
   let low = 0;
-  for (let high = borders.length - 1; low < high; ) {
+  for (let high = borders.length - 1; low < high;) {
     const middle = (low + high + 1) >> 1;
     if (borders[middle]! <= at) low = middle;
     else high = middle - 1;

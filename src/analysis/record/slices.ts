@@ -71,7 +71,7 @@ export class SliceRecorder extends Track<Slices> {
 
   flush(): this {
     const { pending, size } = this;
-    for (let i = 0; i < size; ) {
+    for (let i = 0; i < size;) {
       const at = pending[2 * i]!;
       const value = pending[2 * i + 1]!;
       const slices = at >= this.from && at < this.to ? this.cell : this.at(at);

@@ -83,7 +83,7 @@ export class Track<Cell> {
 
   /** Calls `write` with each cell that a past interval touches, and with the part of the interval in it. */
   spread(from: Instant, to: Instant, write: (cell: Cell, from: Instant, to: Instant) => void): void {
-    for (let at = Math.max(0, from); at < to; ) {
+    for (let at = Math.max(0, from); at < to;) {
       const cell = this.at(at);
       const end = cell === this.cell ? this.to : this.timeline.borders[cellAt(this.timeline, at) + 1]!;
       write(cell, at, Math.min(to, end));

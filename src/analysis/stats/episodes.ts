@@ -117,7 +117,7 @@ function failuresOf({ parts, uptime, downtime }: FailingParts, period: number, s
   const uniform = createStreams('periods').named(stream);
   const failures: Failures = { times: [], choices: [], levels: [] };
   for (let part = 0; part < parts; part++)
-    for (let at = uniform() * (uptime.mean + downtime.mean); at < PERIODS * period; ) {
+    for (let at = uniform() * (uptime.mean + downtime.mean); at < PERIODS * period;) {
       failures.times.push(at / period);
       failures.choices.push(uniform());
       failures.levels.push(uniform());

@@ -78,7 +78,7 @@ function* continueRun(found: Findings, inquiry: Inquiry): Procedure<Findings> {
   // Some processes never end, such as an oscillating controller. Their stocks then decide.
   const followed = new Set<Reason['kind']>();
   let last = measured;
-  for (let isStopped = false; ; ) {
+  for (let isStopped = false; ;) {
     const { duration } = last.scenario;
     const pending = pendingIn(last).filter(({ kind }) => !followed.has(kind));
     // Even the largest system may double once.

@@ -234,7 +234,7 @@ function* untilSettled(stated: Scenario, models: Models, isMeasured: boolean): P
   const slowest = workTimesOf(stated).findLast((time) => (1 + GROWTH) * time <= reachOf(first)) ?? 0;
   const due = pendingIn(first).map((each) => ('needs_s' in each ? dueAt(each)! : 0));
   const ofFile = Math.max((1 + GROWTH) * slowest, ...due.filter((at) => at <= reachOf(first)));
-  for (let trial = first; ; ) {
+  for (let trial = first; ;) {
     const { duration } = trial.scenario;
     const declared = roundUp(Math.max(ofFile, Math.min(reachOf(first), reactionTime(trial, models))));
     const transient = trial.evaluator.steadiness.stocks.transient();

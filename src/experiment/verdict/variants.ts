@@ -68,7 +68,7 @@ export async function* runVariants<V extends Point, C extends Collector>(
     work.progress ??
     runner.progress({ label, runs: isGrowing || work.isPart ? undefined : open.size * seeds.length });
   try {
-    for (let done = 0; open.size > 0 && !runner.stopped; ) {
+    for (let done = 0; open.size > 0 && !runner.stopped;) {
       const round = [...open].slice(0, isGrowing ? GROWING_MAX : Infinity).map(([point, { runs }]) => ({
         point,
         seeds: isGrowing ? seeds.slice(runs, Math.max(runs + 1, wantedOf(point))) : seeds,

@@ -108,7 +108,7 @@ function checkNode(name: string, { nodes, clients }: Scenario): void {
  */
 function write(text: string): boolean {
   const bytes = Buffer.from(text);
-  for (let done = 0; done < bytes.length; )
+  for (let done = 0; done < bytes.length;)
     try {
       done += writeSync(1, bytes, done);
     } catch (error) {

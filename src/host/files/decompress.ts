@@ -1,6 +1,6 @@
 /**
- * Decompresses gzip and zstd as synchronous streams. Node's own modules are not used: Node 20 has no zstd, and its gzip
- * streams are asynchronous, so the scenario parser could not use them.
+ * Decompresses gzip and zstd as synchronous streams. The streams of `node:zlib` are asynchronous, so the scenario
+ * parser could not use them.
  */
 import {
   Z_BUF_ERROR,

@@ -2,7 +2,7 @@
  * Loads models and plugins from modules. Every thread loads its own, because functions cannot be sent between threads.
  */
 
-import nodeModule from 'node:module';
+import { registerHooks } from 'node:module';
 import { dirname, join, relative } from 'node:path';
 import { KEYWORD_KINDS, type OwnKeyword } from '../../language/outside.js';
 import { didYouMean } from '../../language/suggest.js';
@@ -53,16 +53,9 @@ async function importUserModule(url: string): Promise<object> {
   if (!loadsTypeScript && /\.m?ts$/.test(url)) {
     loadsTypeScript = true;
     process.setSourceMapsEnabled(true); // errors name the lines of the source
-    registerTypeScript();
+    registerHooks({ load, resolve });
   }
   return import(url);
-}
-
-/** Node 26 deprecates `register` in favour of `registerHooks`, which Node 20 and its types lack. */
-function registerTypeScript(): void {
-  if (Number.parseInt(process.versions.node, 10) >= 26)
-    (nodeModule as unknown as { registerHooks(hooks: object): void }).registerHooks({ load, resolve });
-  else nodeModule.register(new URL('./typescript-hooks.js', import.meta.url));
 }
 
 /** Returns the family that a module exports, or an error message. A single keyword is wrapped in a family. */

@@ -18,13 +18,13 @@ interface Packages {
 const FLEET = { feature: 'running on other machines', install: 'npm install' };
 const FOR_TESTS = 'npm install --save-dev';
 
-/** `oldest` is the oldest tested version. No version is refused for being new. `suggested` runs on every supported Node. */
+/** `oldest` is the oldest tested version. No version is refused for being new. `suggested` is the newest tested one. */
 export const OPTIONAL_PACKAGES = {
   // Earlier workers have no names, so a command can neither count them nor check their build.
   bullmq: { ...FLEET, oldest: '5.3.0', suggested: 6 },
   ioredis: { ...FLEET, oldest: '4.14.0', suggested: 6 },
-  'fast-check': { feature: 'creating an arbitrary', install: FOR_TESTS, oldest: '3.0.0', suggested: 4 },
-  vitest: { feature: 'foretell/testing', install: FOR_TESTS, oldest: '1.3.0', suggested: 4 },
+  'fast-check': { feature: 'creating an arbitrary', install: FOR_TESTS, oldest: '3.0.0', suggested: 5 },
+  vitest: { feature: 'foretell/testing', install: FOR_TESTS, oldest: '1.3.0', suggested: 5 },
 } as const;
 
 /** Loads a package with `require`, which is twice as fast as `import()` for CommonJS. Throws as {@link checkOptional} does. */

@@ -1,10 +1,10 @@
 /**
- * Module hooks that load users' TypeScript files as ES modules, in the same way on every version of Node.
+ * Module hooks that load users' TypeScript files as ES modules.
  *
- * Before version 26, Node runs this file in a separate thread, so it is not bundled and imports nothing else from Foretell.
+ * Node's own type stripping refuses enums and parameter properties, and does not resolve `./a.js` to `./a.ts`.
  */
 import { existsSync, readFileSync } from 'node:fs';
-import { createRequire, type LoadHook, type ResolveHook } from 'node:module';
+import { createRequire, type LoadHookSync, type ResolveHookSync } from 'node:module';
 import { fileURLToPath } from 'node:url';
 
 const TYPESCRIPT = /^file:.*\.m?ts$/;
@@ -16,7 +16,7 @@ export const typeScriptNames = (specifier: string): readonly string[] => [
   `${specifier}/index.ts`,
 ];
 
-export const resolve: ResolveHook = (specifier, context, next) => {
+export const resolve: ResolveHookSync = (specifier, context, next) => {
   const { parentURL = '' } = context;
   if (!TYPESCRIPT.test(parentURL) || !specifier.startsWith('.')) return next(specifier, context);
   const found = typeScriptNames(specifier).find(
@@ -25,7 +25,7 @@ export const resolve: ResolveHook = (specifier, context, next) => {
   return next(found ?? specifier, context);
 };
 
-export const load: LoadHook = (url, context, next) => {
+export const load: LoadHookSync = (url, context, next) => {
   if (!TYPESCRIPT.test(url)) return next(url, context);
   const { transformSync }: typeof import('esbuild') = createRequire(import.meta.url)('esbuild');
   const { code } = transformSync(readFileSync(new URL(url), 'utf8'), {

@@ -6,7 +6,7 @@ const PLACES = ['../../package.json', '../../../package.json', '../../../../pack
 
 export const version = (): string => manifest().version;
 
-/** The oldest supported version of Node: `20.19`. */
+/** The oldest supported version of Node: `26`. */
 export const nodeNeeded = (): string => manifest().engines.node.replace(/^>=/, '');
 
 interface Manifest {

@@ -63,7 +63,7 @@ export class Wire {
 
   /** Receives the messages that have arrived. */
   read(): void {
-    for (let length: number | undefined = BUFFER.length; length === BUFFER.length && !this.isClosed; ) {
+    for (let length: number | undefined = BUFFER.length; length === BUFFER.length && !this.isClosed;) {
       length = transferred(() => readSync(this.descriptor, BUFFER, 0, BUFFER.length, null));
       if (length === 0) this.close();
       if (!length) return;

@@ -170,7 +170,7 @@ function withMetadata(given: BuildOptions): BuildResult {
 /** Builds again until the bundle has all modules that are loaded through `createRequire`. Each runs on first use. */
 function withRequired(buildSync: (options: BuildOptions) => BuildResult, given: BuildOptions) {
   let last = { options: given, result: buildSync(given) };
-  for (let known = 0; ; ) {
+  for (let known = 0; ;) {
     const { text } = last.result.outputFiles!.find(({ path }) => path.endsWith('.js'))!;
     const found = requiredIn(text, given.absWorkingDir!);
     if (found.length <= known) return last;

@@ -9,8 +9,7 @@ export const PACKAGES = `${FOLDER}/node_modules`;
 
 /** Plain data: the `node_modules` folders of this machine, the nearest first, or the entries that a worker has received. */
 export type Packages =
-  | { readonly folders: readonly string[] }
-  | { readonly sent: Readonly<Record<string, Entry | undefined>> };
+  { readonly folders: readonly string[] } | { readonly sent: Readonly<Record<string, Entry | undefined>> };
 
 /** Takes a normalised path within {@link PACKAGES}. */
 export type LookUp = (path: string) => Entry | undefined;

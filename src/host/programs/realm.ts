@@ -124,6 +124,6 @@ type AsyncWrap = { popAsyncContext(asyncId: number): boolean };
 export function unwindTo(asyncId: number): void {
   if (executionAsyncId() === asyncId) return;
   const hooks = (process as unknown as { binding(name: string): AsyncWrap }).binding('async_wrap');
-  for (let hasMore = true; hasMore && executionAsyncId() !== asyncId; )
+  for (let hasMore = true; hasMore && executionAsyncId() !== asyncId;)
     hasMore = hooks.popAsyncContext(executionAsyncId());
 }

@@ -53,9 +53,9 @@ export function arbitraryOf<T extends object>(
       return spec.belongs(value);
     }
 
-    override shrink(value: T, context: unknown): fc.Stream<fc.Value<T>> {
+    override shrink(value: T, context: unknown): IteratorObject<fc.Value<T>> {
       const from = context as Place | undefined;
-      const candidates = stream(smaller(spec, value, from)) as fc.Stream<[T, Place]>;
+      const candidates = stream(smaller(spec, value, from)) as IteratorObject<[T, Place]>;
       return candidates.map(([candidate, place]) => wrap(candidate, place));
     }
   }

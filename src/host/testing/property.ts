@@ -37,6 +37,7 @@ import { compose, explain, failedRun, lines, WIDTH } from './explain.js';
 import type { Loaded } from './load.js';
 import { type Shrunk, type Written, writeMinimal } from './minimal.js';
 import { type Run, runScenario } from './run.js';
+import { runDetailsOf } from './run-details.js';
 import { warnOf } from './uncontrolled.js';
 
 export interface PropertyOptions extends CaseOptions {
@@ -64,13 +65,8 @@ export interface Held {
 
 const RUNS_DEFAULT = 100;
 const SEED_DEFAULT = 1;
-/** The package includes fast-check 4 for this module, because later versions have no synchronous runner. */
-const BUNDLED = {
-  Arbitrary: fc.Arbitrary,
-  Value: fc.Value,
-  stream: fc.stream,
-  toStringMethod: fc.toStringMethod,
-} as const;
+/** The copy of fast-check that the package includes for `runDetailsOf`. */
+const BUNDLED = { Arbitrary: fc.Arbitrary, Value: fc.Value, toStringMethod: fc.toStringMethod } as const;
 
 /**
  * Generates cases and throws if one violates an expectation, with the minimal case and its explanation. Also throws if
@@ -86,13 +82,16 @@ export function assertHolds(loaded: Loaded, options: PropertyOptions = {}): Held
   const cases = { ...loaded.cases, variants: loaded.cases.variants.map((each) => ({ ...each, expect })) };
   const search = createSearch(expect, shrinkTries ?? TRIES_MAX);
   const generated = arbitraryOf(caseSpec({ ...loaded, cases }, options), BUNDLED);
-  const property = fc.property(generated, (drawn) => search.evaluate(drawn));
-  const details = fc.check(property, {
+  const endsAt = performance.now() + (timeLimit ?? Infinity);
+  const property = fc.property(generated, (drawn) => {
+    if (performance.now() >= endsAt) throw new fc.PreconditionFailure(true); // interrupts the property
+    search.evaluate(drawn);
+  });
+  const details = runDetailsOf(property, {
     seed,
     numRuns: runs,
     endOnFailure: false,
     ...(path !== undefined && { path }),
-    ...(timeLimit !== undefined && { interruptAfterTimeLimit: timeLimit, markInterruptAsFailure: false }),
   });
   const { found } = search;
   if (found === undefined) {

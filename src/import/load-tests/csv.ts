@@ -56,7 +56,7 @@ export function csvReader(titles: readonly string[], rows: Required<Reader<Row>>
 function fieldsOf(text: string, delimiter: string): string[] | undefined {
   if (!text.includes('"')) return text.split(delimiter);
   const fields: string[] = [];
-  for (let at = 0; at <= text.length; ) {
+  for (let at = 0; at <= text.length;) {
     let quote = text[at] === '"' ? text.indexOf('"', at + 1) : at;
     while (quote > at && text[quote + 1] === '"') quote = text.indexOf('"', quote + 2);
     if (quote < 0) return undefined;

@@ -72,7 +72,7 @@ function decode(base64: string): { value: number; count: number }[] {
   const half = powerAbove(pow(10, header.getInt32(12)));
   const smallest = powerAbove(Number(header.getBigInt64(16)) + 1) / 2;
   const bins = [];
-  for (let at = 40, index = 0; at < bytes.length; ) {
+  for (let at = 40, index = 0; at < bytes.length;) {
     // Counts are ZigZag LEB128 numbers. A negative count -n stands for n empty buckets.
     let number = 0;
     for (let scale = 1, more = true; more; scale *= 128) {

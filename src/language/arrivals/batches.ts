@@ -8,8 +8,7 @@ import { didYouMean } from '../suggest.js';
 import type { NextArrival } from './process.js';
 
 export type BatchSize =
-  | { readonly kind: 'fixed'; readonly count: number }
-  | { readonly kind: 'geometric'; readonly mean: number };
+  { readonly kind: 'fixed'; readonly count: number } | { readonly kind: 'geometric'; readonly mean: number };
 
 /** Upper bound of a batch's size, or of its mean. */
 const SIZE_MAX = 1_000_000;

@@ -25,7 +25,7 @@ export function withCorrections(file: Draft, found: readonly PathProblem[]): rea
   const others = found.filter((problem) => !unknown.includes(problem));
   // The parser skips the rest of a group that has an error, so set the known errors aside and parse again.
   let { root } = file;
-  for (let done = 0; done < unknown.length && unknown.length < NAMES_MAX; ) {
+  for (let done = 0; done < unknown.length && unknown.length < NAMES_MAX;) {
     for (; done < unknown.length; done++) root = setAside({ ...file, root }, unknown[done]!);
     const isNew = (problem: PathProblem) =>
       [...others, ...unknown].every(({ offset }) => offset !== problem.offset);

@@ -43,8 +43,7 @@ import { NO_STRUCTURE, readStructured } from './params/structured.js';
 import { fractionalCoresHint, resourceHint } from './resource-hints.js';
 
 type Setting =
-  | { readonly ok: true; readonly value: ParamSetting }
-  | { readonly ok: false; readonly problem: IssueParams };
+  { readonly ok: true; readonly value: ParamSetting } | { readonly ok: false; readonly problem: IssueParams };
 
 type Settings = Readonly<Record<string, ParamSetting>>;
 

@@ -62,16 +62,7 @@ const accepted = (step: Step) =>
   (step.keyword ? { ...keywordOf(step).callee!(step), kind: 'call' } : step) as Accepted;
 
 type Opcode =
-  | 'work'
-  | 'call'
-  | 'if failed'
-  | 'if no'
-  | 'if missing'
-  | 'choose'
-  | 'fork'
-  | 'repeat'
-  | 'again'
-  | 'end';
+  'work' | 'call' | 'if failed' | 'if no' | 'if missing' | 'choose' | 'fork' | 'repeat' | 'again' | 'end';
 
 const NONE: readonly never[] = [];
 

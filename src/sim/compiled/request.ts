@@ -21,8 +21,7 @@ export interface Op {
 
 /** How a request has ended. The value travels separately, so that a success needs no object. */
 export type Outcome =
-  | Relayed
-  | { readonly ok: false; readonly status: 'redirect'; readonly to: NodeId | undefined };
+  Relayed | { readonly ok: false; readonly status: 'redirect'; readonly to: NodeId | undefined };
 
 export const OK: Relayed = { ok: true, value: null, degraded: false };
 export const DEGRADED: Relayed = { ok: true, value: null, degraded: true };

@@ -173,7 +173,7 @@ export class GroupDeployment implements Deployment, GroupChanges {
     if (pods.length > size)
       for (const pod of surplusOf(pods, pods.length - size, this.replicaSets !== undefined))
         this.terminate(pod);
-    for (let count = pods.length; count < size && this.create(version); ) count++;
+    for (let count = pods.length; count < size && this.create(version);) count++;
   }
 
   setReplicaSets(sizes: ReadonlyMap<string, number> | undefined): void {

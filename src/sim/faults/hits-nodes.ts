@@ -20,14 +20,7 @@ export interface OnNodes extends Action {
 }
 
 type Shared =
-  | 'fields'
-  | 'read'
-  | 'print'
-  | 'selectors'
-  | 'withSelectors'
-  | 'inject'
-  | 'shrink'
-  | 'complexity';
+  'fields' | 'read' | 'print' | 'selectors' | 'withSelectors' | 'inject' | 'shrink' | 'complexity';
 
 interface Own<A extends OnNodes> extends Omit<FaultKeyword<A>, Shared> {
   /** Description of the key that names the fault, shown in editors. */

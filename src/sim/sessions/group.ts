@@ -217,7 +217,7 @@ export class SessionGroup {
   reached(holder: Node, request: Request): void {
     const { callers, nodes, kernel } = this.world;
     const path = [holder];
-    for (let sent: Request | undefined = request; sent?.kind === 'request'; ) {
+    for (let sent: Request | undefined = request; sent?.kind === 'request';) {
       const outgoing: OutgoingRequest | undefined = callers.calls.attemptOf(sent.from, sent.id)?.operation
         .outgoing;
       const caller = nodes[sent.from]!;

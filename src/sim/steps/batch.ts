@@ -6,7 +6,7 @@
 
 import { durationNotation } from '../../language/quantity-format.js';
 import { demand } from '../../model/demand.js';
-import type { CallResult, Request } from '../../model/message.js';
+import type { Request } from '../../model/message.js';
 import type { Batching, BatchOutcome, Process } from '../../model/process.js';
 import { Execution, LATE, type RunStep } from './execution.js';
 import { readStepArguments } from './shared-syntax.js';
@@ -80,6 +80,6 @@ function* takePart(execution: Execution, batching: Batching): Process {
 
 function* runBatch(start: RunStep, request: Request, ctx: unknown): Process<BatchOutcome> {
   const execution = new Execution(start, request, ctx as Execution['ctx'], undefined);
-  const result = yield* execution as Process<CallResult>;
+  const result = yield* execution;
   return { result, changed: execution.changed, itemTime: execution.itemTime };
 }

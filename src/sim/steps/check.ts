@@ -120,7 +120,7 @@ const callOf = (
  */
 function endlessOf(all: readonly ServiceOperation[]): ReadonlySet<ServiceOperation> {
   const endless = new Set(all);
-  for (let before = Infinity; endless.size < before; ) {
+  for (let before = Infinity; endless.size < before;) {
     before = endless.size;
     // Go backwards, because callees are listed after their callers and this order needs fewer passes.
     for (const one of all.toReversed())

@@ -44,7 +44,7 @@ export const LATE: CallResult = { ok: false, status: 'failed', error: 'deadline 
 /** Its reader takes the value at once, so one object serves all requests. */
 const WAITING = { done: false as const, value: undefined as unknown as Wait };
 
-export class Execution {
+export class Execution implements Process<CallResult> {
   /** The result of the last call. */
   last: CallResult | undefined = undefined;
   /** Whether the last call failed or returned `no`, and no `if` has tested that result yet. */
@@ -171,7 +171,6 @@ export class Execution {
     throw error;
   }
 
-  /** The class does not declare `implements Process`, because generators have more methods in newer type libraries. */
   [Symbol.iterator](): Process<CallResult> {
     return this;
   }

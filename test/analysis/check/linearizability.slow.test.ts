@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { LegalPrefix } from '../../../src/analysis/check/explain.js';
 import { checkLinearizable } from '../../../src/analysis/check/linearizability.js';
@@ -14,6 +14,7 @@ import type { Specification } from '../../../src/analysis/check/objects/specific
 import { ILLEGAL } from '../../../src/analysis/check/objects/specification.js';
 import { stack } from '../../../src/analysis/check/objects/stack.js';
 import type { Json, Operation } from '../../../src/analysis/history/history.js';
+import { runDetailsOf } from '../../../src/host/testing/run-details.js';
 import { effort } from '../../support/effort.js';
 import type { AtomicObject } from './atomic.js';
 import { atomicHistory, randomFrom, withOneResponseChanged } from './atomic.js';
@@ -82,27 +83,27 @@ function agrees(history: readonly Operation[], model: AnyModel, check: typeof ch
 }
 
 describe.each(SUBJECTS)('$name', ({ model, object }) => {
-  it('agrees with brute force', () => {
-    fc.assert(
+  it('agrees with brute force', async () => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => agrees(tinyHistory(seed, object), model(), checkLinearizable)),
       { numRuns: effort(60, 200), seed: 1 },
     );
   });
 
-  it('agrees with brute force without the hints of the model', () => {
+  it('agrees with brute force without the hints of the model', async () => {
     const { name, functions, initial, step, key, describeState, describeCall, informativeWhenFailed } =
       model();
     const withoutHints = { name, functions, initial, step, key, describeState, describeCall };
     const plain: AnyModel =
       informativeWhenFailed === undefined ? withoutHints : { ...withoutHints, informativeWhenFailed };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer(), (seed) => agrees(tinyHistory(seed, object), plain, checkLinearizable)),
       { numRuns: effort(25, 100), seed: 2 },
     );
   });
 
-  it('accepts every history of an atomic object', () => {
-    fc.assert(
+  it('accepts every history of an atomic object', async () => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const shape = { clients: 4, operations: 40, infoPercent: 10 };
         const history = atomicHistory(shape, randomFrom(seed), object);
@@ -161,7 +162,7 @@ describe('negative controls', () => {
         model,
         options,
       );
-    const result = fc.check(
+    const result = runDetailsOf(
       fc.property(fc.integer(), (seed) =>
         agrees(tinyHistory(seed, atomicRegister(false)), register(), timeless),
       ),
@@ -177,7 +178,7 @@ describe('negative controls', () => {
         model,
         options,
       );
-    const result = fc.check(
+    const result = runDetailsOf(
       fc.property(fc.integer(), (seed) =>
         agrees(tinyHistory(seed, atomicRegister(false)), register(), forgetful),
       ),
@@ -188,7 +189,7 @@ describe('negative controls', () => {
 
   it('a model with a wrong hint is caught', () => {
     const wrong = { ...queue(), isRead: () => true };
-    const result = fc.check(
+    const result = runDetailsOf(
       fc.property(fc.integer(), (seed) =>
         agrees(tinyHistory(seed, atomicSequence('queue', false)), wrong, checkLinearizable),
       ),
@@ -356,8 +357,8 @@ describe('verdicts', () => {
     );
   });
 
-  it('renaming values and adding a correct read do not change the verdict', () => {
-    fc.assert(
+  it('renaming values and adding a correct read do not change the verdict', async () => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const history = tinyHistory(seed, atomicRegister(true));
         const rename = (value: Json): Json =>

@@ -23,7 +23,7 @@ export function wildQueueHistory(seed: number): WildHistory {
   const results = dequeueResults(random, [...initial]);
   const done: Operation[] = [];
   const active: (Operation | undefined)[] = Array.from({ length: clients }, () => undefined);
-  for (let id = 0, position = 0; id < count || active.some((one) => one !== undefined); ) {
+  for (let id = 0, position = 0; id < count || active.some((one) => one !== undefined);) {
     const client = random(clients);
     const one = active[client];
     if (one === undefined) {

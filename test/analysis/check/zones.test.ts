@@ -1,8 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { casRegister, register } from '../../../src/analysis/check/objects/register.js';
 import { fitsInZones } from '../../../src/analysis/check/zones.js';
 import type { Operation } from '../../../src/analysis/history/history.js';
+import { runDetailsOf } from '../../../src/host/testing/run-details.js';
 import { atomicHistory, randomFrom, withOneResponseChanged } from './atomic.js';
 import { atomicRegister } from './atomic-objects.js';
 import { isLinearizable } from './oracle.js';
@@ -25,7 +26,7 @@ const fits: Checker = (history) => fitsInZones(casRegister(), null, history);
 
 /** Fails if the checker and the definition disagree. */
 const agrees = (evaluate: Checker, withCas: boolean, infoPercent: number) =>
-  fc.check(
+  runDetailsOf(
     fc.property(fc.integer(), (seed) => {
       const history = tinyHistory(seed, withCas, infoPercent);
       return evaluate(history) === isRight(history);

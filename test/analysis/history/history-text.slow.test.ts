@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readEdnHistory, writeEdnHistory } from '../../../src/analysis/history/edn.js';
 import type { HistoryEvent, Json } from '../../../src/analysis/history/history.js';
@@ -47,8 +47,8 @@ describe.each([
   { format: 'EDN', read: readEdnHistory, write: writeEdnHistory },
   { format: 'JSON lines', read: readJsonlHistory, write: writeJsonlHistory },
 ])('$format', ({ read, write }) => {
-  it('reads back what it writes', () => {
-    fc.assert(
+  it('reads back what it writes', async () => {
+    await fc.assert(
       fc.property(history, (events) => {
         const text = write(events);
         expect(read(text)).toMatchObject({ problems: [], tuples: 0 });
@@ -64,7 +64,7 @@ describe.each([
     expect(read(write(events).replace('4', '5')).events).not.toEqual(events);
   });
 
-  it('never throws, whatever the text', () => {
+  it('never throws, whatever the text', async () => {
     const garbage = fc.oneof(
       fc.string({ unit: 'binary' }),
       fc
@@ -81,7 +81,7 @@ describe.each([
         return text.slice(0, cut) + noise + text.slice(cut + 2);
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(garbage, (text) => {
         for (const problem of read(text).problems)
           expect(describeProblem(problem)).not.toContain('undefined');

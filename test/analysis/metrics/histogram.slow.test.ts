@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   type Bucket,
@@ -15,6 +15,7 @@ import {
   recordValues,
   tooFew,
 } from '../../../src/analysis/metrics/histogram.js';
+import { runDetailsOf } from '../../../src/host/testing/run-details.js';
 
 const TOLERANCE = 0.005;
 
@@ -39,7 +40,7 @@ const middle = (bucket: Bucket) => (bucket.low + bucket.high) / 2;
 /** The property that every estimated order statistic is within the tolerance of the exact one. */
 function everyRankIsClose(
   estimate: (list: readonly number[], rank: number) => number,
-): fc.IProperty<[number[]]> {
+): fc.Property<[number[]]> {
   return fc.property(values, (list) => {
     const sorted = list.toSorted((a, b) => a - b);
     for (let rank = 1; rank <= sorted.length; rank++) {
@@ -51,8 +52,8 @@ function everyRankIsClose(
 }
 
 describe('accuracy', () => {
-  test('every order statistic is within 0.5 % of the truth', () => {
-    fc.assert(
+  test('every order statistic is within 0.5 % of the truth', async () => {
+    await fc.assert(
       everyRankIsClose((list, rank) => middle(bucketAtRank(histogramOf(list), rank))),
       { numRuns: 300 },
     );
@@ -61,7 +62,7 @@ describe('accuracy', () => {
   test('negative control: a histogram with 5 % error fails the property', () => {
     const coarse = (list: readonly number[], rank: number) =>
       middle(bucketAtRank(histogramOf(list), rank)) * 1.05;
-    expect(fc.check(everyRankIsClose(coarse), { numRuns: 300, seed: 1 }).failed).toBe(true);
+    expect(runDetailsOf(everyRankIsClose(coarse), { numRuns: 300, seed: 1 }).failed).toBe(true);
   });
 
   test('negative control: the lower edge of half as many buckets fails the property', () => {
@@ -71,11 +72,11 @@ describe('accuracy', () => {
       const width = 2 ** Math.max(0, Math.floor(Math.log2(Math.max(v, 1))) - 6);
       return Math.floor(v / width) * width;
     };
-    expect(fc.check(everyRankIsClose(truncated), { numRuns: 300, seed: 1 }).failed).toBe(true);
+    expect(runDetailsOf(everyRankIsClose(truncated), { numRuns: 300, seed: 1 }).failed).toBe(true);
   });
 
-  test('the bucket of a rank holds its value', () => {
-    fc.assert(
+  test('the bucket of a rank holds its value', async () => {
+    await fc.assert(
       fc.property(values, (list) => {
         const sorted = list.toSorted((a, b) => a - b);
         const histogram = histogramOf(list);
@@ -87,11 +88,11 @@ describe('accuracy', () => {
     );
   });
 
-  test('values below 256 are exact, and so are count, minimum, maximum and sum', () => {
+  test('values below 256 are exact, and so are count, minimum, maximum and sum', async () => {
     const list = Array.from({ length: 256 }, (_, i) => i);
     const histogram = histogramOf(list);
     for (const v of list) expect(bucketAtRank(histogram, v + 1)).toEqual({ low: v, high: v });
-    fc.assert(
+    await fc.assert(
       fc.property(values, (some) => {
         const h = histogramOf(some);
         const sum = some.reduce((total, v) => total + BigInt(v), 0n);
@@ -130,8 +131,8 @@ describe('quantiles', () => {
 });
 
 describe('merging', () => {
-  test('equals recording everything in one histogram, whatever the order and grouping', () => {
-    fc.assert(
+  test('equals recording everything in one histogram, whatever the order and grouping', async () => {
+    await fc.assert(
       fc.property(values, values, values, (a, b, c) => {
         const all = histogramOf([...a, ...b, ...c]);
         const left = histogramOf(a);
@@ -188,8 +189,8 @@ describe('limits', () => {
   });
 });
 
-test('a batch is recorded like its values one by one', () => {
-  fc.assert(
+test('a batch is recorded like its values one by one', async () => {
+  await fc.assert(
     fc.property(values, (list) => {
       const histogram = createHistogram();
       recordValues(histogram, [...list, 7], list.length);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   countOf,
@@ -126,12 +126,12 @@ describe('phases of a run', () => {
     expect(outcomes(metrics, 'outside faults')).toEqual({ ok: 0, fail: 0, info: 1 });
   });
 
-  test('the operations during any faults agree with a linear scan', () => {
+  test('the operations during any faults agree with a linear scan', async () => {
     const faults = fc.array(
       fc.record({ from: fc.integer({ min: 0, max: 900 }), length: fc.integer({ min: 0, max: 200 }) }),
       { maxLength: 12 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(faults, operations(1000), (list, some) => {
         const spans = list.map(({ from, length }) => ({ from: from * MS, to: (from + length) * MS }));
         const metrics = metricsOfOperations(some, { duration: 1000 * MS, warmUp: 0, faults: spans });
@@ -186,11 +186,11 @@ describe('windows', () => {
     expect(windows.map((w) => w.ok).indexOf(1)).toBe(25);
   });
 
-  test('have a round length, and a run has at most 60', () => {
+  test('have a round length, and a run has at most 60', async () => {
     const ms = (n: number) => windowStep(n * MS) / MS;
     expect([ms(1000), ms(30_000), ms(60_000), ms(90_000)]).toEqual([20, 500, 1000, 2000]);
     expect([ms(3_600_000), ms(86_400_000)]).toEqual([60_000, 1_800_000]);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.maxSafeNat(), (n) => {
         const duration = n + 1;
         const count = Math.ceil(duration / windowStep(duration));
@@ -208,8 +208,8 @@ describe('merging', () => {
       [undefined, 'read', 'write'].map((f) => statsOf(metrics, 'app', f, share)),
     );
 
-  test('equals recording all operations together', () => {
-    fc.assert(
+  test('equals recording all operations together', async () => {
+    await fc.assert(
       fc.property(operations(1000), operations(1000), (a, b) => {
         const merged = emptyMetrics(OPTIONS);
         mergeMetrics(merged, recorded(a));

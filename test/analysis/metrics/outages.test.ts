@@ -1,6 +1,6 @@
 /** Outages last from a request to the next response. Irregular traffic alone is not an outage. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Operation } from '../../../src/analysis/history/history.js';
 import { findGaps } from '../../../src/analysis/metrics/outages.js';
@@ -97,8 +97,8 @@ describe('an outage', () => {
     ]);
   });
 
-  test('lies in a gap of the history, which overlaps no other, contains no response, and starts with a pending request', () => {
-    fc.assert(
+  test('lies in a gap of the history, which overlaps no other, contains no response, and starts with a pending request', async () => {
+    await fc.assert(
       fc.property(operations(1000), (list: Operation[]) => {
         const endedAt = 1300 * MS;
         const responses = list.filter(({ outcome }) => outcome === 'ok').map((each) => each.completedAt!);

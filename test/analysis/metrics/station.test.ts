@@ -1,11 +1,12 @@
 /** Metrics of stations: windows, warm-up, classes, reasons for drops, and merging. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { countOf, meanOf, minOf } from '../../../src/analysis/metrics/histogram.js';
 import { stationsIn } from '../../../src/analysis/metrics/of-record.js';
 import { emptyStation, mergeStation, type StationMetrics } from '../../../src/analysis/metrics/station.js';
 import { windowCount, windowStep } from '../../../src/analysis/metrics/windows.js';
 import { measuredPeriod } from '../../../src/analysis/record/grid.js';
+import { runDetailsOf } from '../../../src/host/testing/run-details.js';
 import { drive, type Job } from '../../sim/world/resource/drive.js';
 import { recordOf, stationsOf } from '../../support/record.js';
 import { type Ctx, createWorld, MS, modelOf } from '../../support/world.js';
@@ -76,7 +77,7 @@ describe('the metrics of a run match its individual customers', () => {
   test('in areas, windows and histograms, for any warm-up', () =>
     fc.assert(property(0), { numRuns: 150, seed: 7 }));
   test('negative control: perturbed values do not match', () =>
-    expect(fc.check(property(1), { numRuns: 150, seed: 7 }).failed).toBe(true));
+    expect(runDetailsOf(property(1), { numRuns: 150, seed: 7 }).failed).toBe(true));
 });
 
 test('delays and reasons for leaving are recorded by class', () => {
@@ -190,8 +191,8 @@ describe('merging', () => {
       { until: UNTIL },
     ).metrics;
 
-  test('is independent of order, and loses nothing', () => {
-    fc.assert(
+  test('is independent of order, and loses nothing', async () => {
+    await fc.assert(
       fc.property(fc.array(classed, { minLength: 2, maxLength: 4 }), (lists) => {
         const parts = lists.map(run);
         const total = merged(parts);

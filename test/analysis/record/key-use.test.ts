@@ -1,6 +1,6 @@
 /** The use of each key in each cell of the record. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { GAUGE } from '../../../src/analysis/record/gauge.js';
 import { ALL_TIME } from '../../../src/analysis/record/grid.js';
@@ -19,7 +19,7 @@ function recorded() {
   return { cells, keys, add, areasBetween };
 }
 
-test('each key has its own sum in each cell, in whatever order the uses are added', () => {
+test('each key has its own sum in each cell, in whatever order the uses are added', async () => {
   const use = fc.record({ at: fc.nat(39), area: fc.nat(9), key: fc.nat(30).map(String) });
   const holds = fc.property(fc.array(use, { maxLength: 400, size: 'max' }), (uses) => {
     const { cells, add, areasBetween } = recorded();
@@ -33,7 +33,7 @@ test('each key has its own sum in each cell, in whatever order the uses are adde
       expect(cells[i]!.busiestKey).toBe(Math.max(0, ...sums.values()));
     }
   });
-  fc.assert(holds, { numRuns: 20, seed: 1 });
+  await fc.assert(holds, { numRuns: 20, seed: 1 });
 });
 
 test('a busy key keeps its cells when the others are discarded, and an earlier reading does not change', () => {

@@ -1,5 +1,5 @@
 /** The record of a run: its grid, and the series that its recorders produce. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { CUTS_MAX, cellAt, createGrid } from '../../../src/analysis/record/grid.js';
 import { EVENTS_MAX, SeriesRecorder } from '../../../src/analysis/record/recorder.js';
@@ -28,9 +28,9 @@ function rig() {
   return { recorder, at, read };
 }
 
-test('each instant lies in its cell, and each cut is a border', () => {
+test('each instant lies in its cell, and each cut is a border', async () => {
   const instant = fc.integer({ min: 0, max: 1e12 });
-  fc.assert(
+  await fc.assert(
     fc.property(instant, fc.array(instant), instant, (duration, cuts, at) => {
       const grid = createGrid({ warmUp: 0, duration }, cuts);
       expect(grid.borders).toEqual(expect.arrayContaining(cuts.filter((each) => each < duration)));

@@ -1,6 +1,6 @@
 /** Tests the search for a crossing on synthetic responses whose crossing is known. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Probe } from '../../../src/analysis/stats/crossing/fit.js';
 import { NO_NOISE } from '../../../src/analysis/stats/crossing/fit.js';
@@ -70,9 +70,9 @@ const upTo =
   (value: number): Verdict =>
     value <= most ? 'pass' : 'fail';
 
-test('finds exactly the smallest or largest passing integer, and its neighbour', () => {
+test('finds exactly the smallest or largest passing integer, and its neighbour', async () => {
   const ends = fc.tuple(fc.integer({ min: 1, max: 50 }), fc.integer({ min: 51, max: 3000 }));
-  fc.assert(
+  await fc.assert(
     fc.property(
       ends,
       fc.double({ min: 0, max: 1, noNaN: true }),
@@ -97,8 +97,8 @@ test('a coarser precision needs fewer evaluations', () => {
   expect(tried.length).toBeLessThan(search(whole(100, 5000), from(979)).tried.length);
 });
 
-test('finds a continuous value to within the precision', () => {
-  fc.assert(
+test('finds a continuous value to within the precision', async () => {
+  await fc.assert(
     fc.property(fc.double({ min: 1.1, max: 990, noNaN: true }), fc.boolean(), (threshold, open) => {
       const { goal, answer, nextCheaper } = search(quantity(1, 1000, open), upTo(threshold));
       expect(goal).toBe('largest');
@@ -196,8 +196,8 @@ describe('responses that are not monotone', () => {
     expect([found.answer, found.failure]).toEqual([7, 6]);
   });
 
-  test('control: monotone responses are never flagged', () => {
-    fc.assert(
+  test('control: monotone responses are never flagged', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 5000 }), fc.boolean(), (threshold, open) => {
         expect(contradiction('smallest', search(whole(1, 4096, open), from(threshold)).tried)).toBe(
           undefined,
@@ -212,8 +212,8 @@ describe('responses that are not monotone', () => {
 describe('a search that starts from an estimate', () => {
   const value = fc.integer({ min: 0, max: 100 });
 
-  test('finds the same integer from every starting value', () => {
-    fc.assert(
+  test('finds the same integer from every starting value', async () => {
+    await fc.assert(
       fc.property(value, value, (start, edge) => {
         const range = { ...whole(0, 100), near: { value: start, stride: 1.05 } };
         expect(search(range, from(edge), 'smallest').answer).toBe(edge);
@@ -243,9 +243,9 @@ describe('with a predicted saturation', () => {
     expect(numbers(search(load, upTo(715), 'largest')).length).toBeGreaterThan(guided.length);
   });
 
-  test('a wrong prediction does not change the answer', () => {
+  test('a wrong prediction does not change the answer', async () => {
     const some = fc.integer({ min: 2, max: 4000 });
-    fc.assert(
+    await fc.assert(
       fc.property(some, some, (truth, predicted) => {
         const nodes = search(whole(1, 4096, true), from(truth), undefined, 'smallest', () => predicted);
         expect(nodes).toMatchObject({ goal: 'smallest', answer: truth, nextCheaper: truth - 1 });

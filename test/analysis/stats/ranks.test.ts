@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { quantileInterval, quantileRanks } from '../../../src/analysis/stats/ranks.js';
 import { coverage, exponential, lindley, slack, steadyWait, stream, times } from './experiments.js';
@@ -16,10 +16,10 @@ function binomial(n: number, q: number): number[] {
 }
 
 describe('ranks of a quantile', () => {
-  test('are the tightest that leave at most half of the error probability on either side', () => {
+  test('are the tightest that leave at most half of the error probability on either side', async () => {
     const share = fc.double({ min: 0.01, max: 0.99, noNaN: true });
     const level = fc.constantFrom(0.5, 0.9, 0.95, 0.99);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 150 }), share, level, (n, q, confidence) => {
         const terms = binomial(n, q);
         const from = (a: number, b: number) => terms.slice(a, b).reduce((sum, p) => sum + p, 0);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { studentCdf, studentQuantile } from '../../../src/analysis/stats/student.js';
 
@@ -32,10 +32,10 @@ describe("Student's t", () => {
     }
   });
 
-  test('quantile and distribution function are inverses, also for fractional degrees of freedom', () => {
+  test('quantile and distribution function are inverses, also for fractional degrees of freedom', async () => {
     const p = fc.double({ min: 0.001, max: 0.999, noNaN: true });
     const df = fc.double({ min: 0.7, max: 5000, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(p, df, (probability, freedom) => {
         expect(studentCdf(studentQuantile(probability, freedom), freedom)).toBeCloseTo(probability, 11);
       }),

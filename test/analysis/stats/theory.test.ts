@@ -1,5 +1,5 @@
 /** Each station is compared only with a queueing model whose assumptions it meets. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type QueueDescription, theoryOfQueue } from '../../../src/analysis/stats/theory/of-queue.js';
 import type { Distribution } from '../../../src/language/distributions/index.js';
@@ -100,7 +100,7 @@ test('priority classes are distinguished by name', () => {
   );
 });
 
-test('properties: every prediction is a number within its bounds and obeys Little’s law', () => {
+test('properties: every prediction is a number within its bounds and obeys Little’s law', async () => {
   const services: readonly Distribution[] = [
     exponential,
     constant,
@@ -116,7 +116,7 @@ test('properties: every prediction is a number within its bounds and obeys Littl
     },
   ];
   const disciplines = ['fifo', 'lifo', 'random', 'processor-sharing', 'srpt'] as const;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...services),
       fc.constantFrom(...disciplines),

@@ -14,7 +14,7 @@ const OPTIONS = {
 const TEMPORARY =
   /Another migration is already running|ECONN|EPIPE|ETIMEDOUT|Connection terminated|not queryable/;
 
-for (let isDone = false; !isDone; ) {
+for (let isDone = false; !isDone;) {
   const dbClient = new pg.Client('postgres://app@db/app').on('error', () => {});
   try {
     await dbClient.connect();

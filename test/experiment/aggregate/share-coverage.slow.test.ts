@@ -43,7 +43,7 @@ function runOf({ availability, runs, operations, burst = 1 / availability }: Des
   let failing = random() >= availability;
   let left = lengthOf(failing);
   for (let window = 0; window < windowCount(metrics); window++)
-    for (let room = operations / runs / windowCount(metrics); room > 0; ) {
+    for (let room = operations / runs / windowCount(metrics); room > 0;) {
       const taken = Math.min(room, left);
       for (const stats of [entry.outside, windowAt(entry, window)]) stats[failing ? 'fail' : 'ok'] += taken;
       room -= taken;

@@ -44,8 +44,8 @@ const everyNth = <T>(items: readonly T[], count: number, from: number): readonly
   return items.filter((_, i) => i % step === from % step);
 };
 
-test('every candidate prints and reads back as the same scenario', () => {
-  fc.assert(
+test('every candidate prints and reads back as the same scenario', async () => {
+  await fc.assert(
     fc.property(scenarios, fc.nat(), fc.double({ min: 0, max: 1, noNaN: true }), (scenario, from, part) => {
       fc.pre(survivesPrinting(scenario));
       const smaller = candidates(scenario, Math.floor(scenario.duration * part));
@@ -56,8 +56,8 @@ test('every candidate prints and reads back as the same scenario', () => {
   );
 });
 
-test('every candidate is smaller, keeps the seed and describes what was shrunk', () => {
-  fc.assert(
+test('every candidate is smaller, keeps the seed and describes what was shrunk', async () => {
+  await fc.assert(
     fc.property(scenarios, (scenario) => {
       const before = measure(scenario);
       for (const { scenario: candidate, what } of candidates(scenario)) {
@@ -73,10 +73,10 @@ test('every candidate is smaller, keeps the seed and describes what was shrunk',
   );
 });
 
-test('the first stage keeps the design, apart from fewer attempts and groups of three', () => {
+test('the first stage keeps the design, apart from fewer attempts and groups of three', async () => {
   const designOf = ({ nodes }: Scenario) =>
     nodes.map(({ clock, disk, count, ...design }) => ({ ...design, count: Math.min(count, 3) }));
-  fc.assert(
+  await fc.assert(
     fc.property(scenarios, (scenario) => {
       for (const { scenario: candidate, what } of candidates(scenario, undefined, PASSES)) {
         expect(designOf(candidate), what).toEqual(designOf(scenario));
@@ -98,9 +98,9 @@ test('the last stage removes no fault', () => {
   for (const { scenario, what } of simpler) expect(scenario.faults, what).toHaveLength(base.faults.length);
 });
 
-test('shrinking terminates whichever candidates are chosen', () => {
-  fc.assert(
-    fc.property(scenarios, fc.infiniteStream(fc.nat()), (start, choices) => {
+test('shrinking terminates whichever candidates are chosen', async () => {
+  await fc.assert(
+    fc.property(scenarios, fc.iterator(fc.nat(), { minLength: Infinity }), (start, choices) => {
       let scenario = start;
       let steps = 0;
       for (const choice of choices) {
@@ -143,8 +143,8 @@ test('clients that stop soon after a fault still do so when the fault is moved',
   for (const { until, end } of gaps(toTheEnd)) expect(until).toBe(end);
 });
 
-test('candidate plans are smaller, ordered by largest reduction, and generated lazily', () => {
-  fc.assert(
+test('candidate plans are smaller, ordered by largest reduction, and generated lazily', async () => {
+  await fc.assert(
     fc.property(scenarios, ({ faults }) => {
       for (const plan of shrinkPlans(faults))
         expect(isSmaller(measureOfPlan(plan, 1e15), measureOfPlan(faults, 1e15))).toBe(true);

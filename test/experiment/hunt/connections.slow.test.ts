@@ -88,13 +88,13 @@ test('shrinking keeps sessions valid, reduces their number, and gives listeners 
   expect([chat, pools].map(({ clients }) => clients.some(canBeScheduled))).toEqual([false, true]);
 });
 
-test('any sessions and server connections print and read back', () => {
+test('any sessions and server connections print and read back', async () => {
   // A drain needs a group that changes size, and an idle timeout needs a caller that keeps connections.
   const { scenario: base } = read(CHAT, {
     'nodes.lb.calls.gateways.connection': 'tcp',
     'nodes.hpa': '{ model: scaling/autoscaler, params: { group: gateways, min: 3, max: 5, target: 60% } }',
   });
-  fc.assert(
+  await fc.assert(
     fc.property(ofSessions, serverConnections, (own, connections) => {
       const scenario = {
         ...base,

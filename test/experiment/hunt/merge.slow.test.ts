@@ -1,6 +1,6 @@
 /** Merged shards of a hunt equal a single hunt over all seeds. Shards that do not belong together are rejected. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { HuntResult, Minimal } from '../../../src/analysis/results/hunt.js';
 import type { CaseOutcome } from '../../../src/experiment/hunt/case.js';
@@ -159,9 +159,9 @@ const example: Campaign = {
 };
 
 describe('merging', () => {
-  test('all shards, in any order, gives the full result byte for byte', () => {
-    fc.assert(
-      fc.property(campaign, fc.infiniteStream(fc.nat()), (of, noise) => {
+  test('all shards, in any order, gives the full result byte for byte', async () => {
+    await fc.assert(
+      fc.property(campaign, fc.iterator(fc.nat(), { minLength: Infinity }), (of, noise) => {
         const parts = shardsOf(of)
           .map((part) => ({ part, at: noise.next().value as number }))
           .sort((a, b) => a.at - b.at)
@@ -173,8 +173,8 @@ describe('merging', () => {
     );
   });
 
-  test('control: changing the outcome of a seed changes the digest', () => {
-    fc.assert(
+  test('control: changing the outcome of a seed changes the digest', async () => {
+    await fc.assert(
       fc.property(campaign, digest, (of, other) => {
         const [first, ...rest] = of.outcomes;
         if (first?.kind !== 'case' || first.digest === other) return;
@@ -258,9 +258,9 @@ describe('shards that do not belong together are rejected', () => {
   });
 });
 
-test('mapping a seed to its position inverts mapping a position to its seed', () => {
+test('mapping a seed to its position inverts mapping a position to its seed', async () => {
   const first = fc.oneof(fc.nat().map(String), fc.constantFrom('abc', 'a/2', '007', ''), fc.string());
-  fc.assert(
+  await fc.assert(
     fc.property(first, fc.nat(5000), (text, index) => {
       expect(seedIndex(text, seedAt(text, index))).toBe(index);
     }),
@@ -270,8 +270,8 @@ test('mapping a seed to its position inverts mapping a position to its seed', ()
   for (const unrelated of ['abcd', 'abc/1', 'abc/x', 'x']) expect(seedIndex('abc', unrelated)).toBe(-1);
 });
 
-test('digests combine in any order and grouping, and differ for different inputs', () => {
-  fc.assert(
+test('digests combine in any order and grouping, and differ for different inputs', async () => {
+  await fc.assert(
     fc.property(fc.array(digest, { minLength: 1 }), fc.nat(), (all, cut) => {
       const at = cut % all.length;
       const head = all.slice(0, at);

@@ -1,5 +1,5 @@
 /** Shrinking reduces a system to the services and steps that a failure needs. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isSmaller, measureOf } from '../../../src/experiment/hunt/candidates/measure.js';
 import { shrinkServices } from '../../../src/experiment/hunt/candidates/services.js';
@@ -85,7 +85,7 @@ function callsOf({ nodes, clients }: Scenario, kept: Scenario): readonly string[
 test.each([
   ['a shop', START],
   ['a pipeline', scenarioOf('designs/metrics-pipeline.yaml')],
-])('whichever candidates of %s fail, the remaining groups call each other as before', (_, first) => {
+])('whichever candidates of %s fail, the remaining groups call each other as before', async (_, first) => {
   const keepsCalls = (answers: readonly boolean[]) => {
     let count = 0;
     const fails = (candidate: Scenario) => {
@@ -95,7 +95,7 @@ test.each([
     shrink(first, fails, { models, passes: DESIGN_PASSES, goOn: (tried) => tried < answers.length });
     expect(count).toBeGreaterThan(5);
   };
-  fc.assert(fc.property(fc.array(fc.boolean(), { minLength: 40, maxLength: 40 }), keepsCalls), {
+  await fc.assert(fc.property(fc.array(fc.boolean(), { minLength: 40, maxLength: 40 }), keepsCalls), {
     seed: 1,
     numRuns: 10,
   });

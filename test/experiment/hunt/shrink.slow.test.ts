@@ -142,9 +142,9 @@ test('two faults merge into one that has the effect of both', () => {
   expect(shrink({ ...START, faults }, fails).scenario.faults).toHaveLength(1);
 });
 
-test('exactly the required set of faults remains', () => {
+test('exactly the required set of faults remains', async () => {
   const needed = fc.uniqueArray(fc.nat({ max: PLAN.length - 1 }), { maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(needed, (indices) => {
       const kinds = new Set(indices.map((i) => PLAN[i]!.action.kind));
       const fails = ({ faults }: Scenario) =>

@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { parseScenario } from '../../../src/host/builtin.js';
 import { faultPlans, loadScenario, networks, scenarios, workloads } from '../../../src/host/testing/index.js';
 import type { Loaded } from '../../../src/host/testing/load.js';
+import { runDetailsOf } from '../../../src/host/testing/run-details.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import { FAULTS, type Fault } from '../../../src/sim/faults/index.js';
@@ -36,7 +37,7 @@ const stepsOf = <T>(arbitrary: fc.Arbitrary<T>, value: T): readonly T[] =>
 
 /** Returns the smallest value that fast-check finds for which `isBad` is true. */
 function smallest<T>(arbitrary: fc.Arbitrary<T>, isBad: (value: T) => boolean): T {
-  const details = fc.check(
+  const details = runDetailsOf(
     fc.property(arbitrary, (value) => !isBad(value)),
     { ...FIXED, numRuns: 2000 },
   );
@@ -47,8 +48,8 @@ function smallest<T>(arbitrary: fc.Arbitrary<T>, isBad: (value: T) => boolean): 
 describe('fault plans', () => {
   const plans = faultPlans(raft);
 
-  test('are valid, and so is every shrunk plan', () => {
-    fc.assert(
+  test('are valid, and so is every shrunk plan', async () => {
+    await fc.assert(
       fc.property(plans, fc.nat(), (faults, which) => {
         const steps = stepsOf(plans, faults);
         for (const plan of [faults, ...(steps.length === 0 ? [] : [steps[which % steps.length]!])]) {
@@ -63,16 +64,18 @@ describe('fault plans', () => {
       ...raft.scenario,
       nodes: raft.scenario.nodes.map((group) => ({ ...group, name: 'other' })),
     };
-    const generated = fc.sample(faultPlans(raft, { faults: { min: 1, max: 1 } }), {
-      seed: 1,
-      numRuns: 1,
-    })[0]!;
+    const generated = (
+      await fc.sample(faultPlans(raft, { faults: { min: 1, max: 1 } }), {
+        seed: 1,
+        numRuns: 1,
+      })
+    )[0]!;
     expect(() => readAgain({ ...otherCluster, faults: generated }, raft)).toThrow();
   });
 
-  test('have the requested number and kinds of faults', () => {
+  test('have the requested number and kinds of faults', async () => {
     const few = faultPlans(raft, { faults: { min: 1, max: 2 }, kinds: ['crash'] });
-    fc.assert(
+    await fc.assert(
       fc.property(few, (faults) => {
         expect([1, 2]).toContain(faults.length);
         expect(
@@ -83,19 +86,21 @@ describe('fault plans', () => {
     );
   });
 
-  test('have faults of every kind that the model tolerates', () => {
-    const generated = fc.sample(plans, { seed: 1, numRuns: 1000 }).flat();
+  test('have faults of every kind that the model tolerates', async () => {
+    const generated = (await fc.sample(plans, { seed: 1, numRuns: 1000 })).flat();
     const kinds = new Set(generated.map(({ action }) => action.kind));
     expect([...kinds].sort()).toEqual([...KINDS].sort());
   });
 
-  test('print as the texts of their faults', () => {
-    const [plan] = fc.sample(faultPlans(raft, { faults: { min: 2, max: 2 } }), { seed: 1, numRuns: 1 });
+  test('print as the texts of their faults', async () => {
+    const [plan] = await fc.sample(faultPlans(raft, { faults: { min: 2, max: 2 } }), { seed: 1, numRuns: 1 });
     const words = plan!.map(({ text }) => text).join('; ');
     expect(fc.stringify(plan)).toBe(words);
     expect(`${plan}`).toBe(words);
     expect([...plan!]).toEqual(plan); // the plan is otherwise a plain array
-    expect(fc.stringify(fc.sample(faultPlans(raft, { faults: { min: 0, max: 0 } }), 1)[0])).toBe('no faults');
+    expect(
+      fc.stringify((await fc.sample(faultPlans(raft, { faults: { min: 0, max: 0 } }), { numRuns: 1 }))[0]),
+    ).toBe('no faults');
   });
 
   test('shrink to the smallest that fails, for known predicates', () => {
@@ -110,19 +115,19 @@ describe('fault plans', () => {
     expect(long[0]!.duration).toBeLessThan(1.1e9);
   });
 
-  test('also shrink if they are given as examples', () => {
-    const [plan] = fc.sample(faultPlans(raft, { faults: { min: 3, max: 3 } }), { seed: 1, numRuns: 1 });
+  test('also shrink if they are given as examples', async () => {
+    const [plan] = await fc.sample(faultPlans(raft, { faults: { min: 3, max: 3 } }), { seed: 1, numRuns: 1 });
     expect(plans.canShrinkWithoutContext(plan)).toBe(true);
     expect(plans.canShrinkWithoutContext(['crash'])).toBe(false);
-    const details = fc.check(
+    const details = runDetailsOf(
       fc.property(plans, (faults) => faults.length < 1),
       { ...FIXED, examples: [[plan!]] },
     );
     expect(details.counterexample![0]).toHaveLength(1);
   });
 
-  test('stop shrinking on every path', () => {
-    fc.assert(
+  test('stop shrinking on every path', async () => {
+    await fc.assert(
       fc.property(faultPlans(raft, { faults: { min: 4, max: 4 } }), fc.nat(), (first, which) => {
         let plan = first;
         let steps = 0;
@@ -141,8 +146,8 @@ describe('fault plans', () => {
 describe('cases', () => {
   const generated = scenarios(raft);
 
-  test('are valid before and after shrinking, and keep their seed', () => {
-    fc.assert(
+  test('are valid before and after shrinking, and keep their seed', async () => {
+    await fc.assert(
       fc.property(generated, fc.nat(), (first, which) => {
         expect(readAgain(first.scenario, raft)).toEqual(first.scenario);
         const steps = stepsOf(generated, first);
@@ -155,22 +160,22 @@ describe('cases', () => {
     );
   });
 
-  test('print as their seed and faults', () => {
-    const [one] = fc.sample(scenarios(raft, { faults: { min: 1, max: 1 } }), { seed: 1, numRuns: 1 });
+  test('print as their seed and faults', async () => {
+    const [one] = await fc.sample(scenarios(raft, { faults: { min: 1, max: 1 } }), { seed: 1, numRuns: 1 });
     const { seed, faults } = one!.scenario;
     expect(fc.stringify(one)).toBe(`seed ${seed}: ${faults[0]!.text}`);
   });
 
-  test('depend only on the seed of fast-check', () => {
-    const seedsOf = (seed: number) =>
-      fc.sample(generated, { seed, numRuns: 5 }).map(({ scenario }) => scenario.seed);
-    expect(seedsOf(1)).toEqual(seedsOf(1));
-    expect(seedsOf(1)).not.toEqual(seedsOf(2));
+  test('depend only on the seed of fast-check', async () => {
+    const seedsOf = async (seed: number) =>
+      (await fc.sample(generated, { seed, numRuns: 5 })).map(({ scenario }) => scenario.seed);
+    expect(await seedsOf(1)).toEqual(await seedsOf(1));
+    expect(await seedsOf(1)).not.toEqual(await seedsOf(2));
   });
 
-  test('keep the network and workload of the file on request', () => {
+  test('keep the network and workload of the file on request', async () => {
     const plain = scenarios(raft, { network: false, workload: false });
-    for (const { scenario } of fc.sample(plain, FIXED)) {
+    for (const { scenario } of await fc.sample(plain, FIXED)) {
       expect(scenario.network).toEqual(raft.scenario.network);
       expect(scenario.clients).toEqual(raft.scenario.clients);
     }
@@ -181,8 +186,11 @@ describe.each([
   ['networks', (loaded: Loaded) => networks(loaded).map((network) => ({ network }))],
   ['workloads', (loaded: Loaded) => workloads(loaded).map((clients) => ({ clients }))],
 ] as const)('%s', (_, partsOf) => {
-  test('are valid, and differ', () => {
-    const generated = fc.sample(partsOf(raft) as fc.Arbitrary<Partial<Scenario>>, { ...FIXED, numRuns: 50 });
+  test('are valid, and differ', async () => {
+    const generated = await fc.sample(partsOf(raft) as fc.Arbitrary<Partial<Scenario>>, {
+      ...FIXED,
+      numRuns: 50,
+    });
     for (const parts of generated) {
       const scenario = { ...raft.scenario, ...parts };
       expect(readAgain(scenario, raft)).toEqual(valuesOf(scenario));

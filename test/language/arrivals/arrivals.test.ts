@@ -1,5 +1,5 @@
 /** Arrival processes: the rate and distribution of each kind, and common random numbers across rates. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { exp, log1p, normalQuantile } from '../../../src/kernel/math.js';
 import { createStreams } from '../../../src/kernel/random.js';
@@ -160,13 +160,13 @@ describe('profile', () => {
     expect(ends.at(-1)!).toBeLessThanOrEqual(10 * S);
   });
 
-  test('never returns an earlier or undefined instant, for any profile, start and draw', () => {
+  test('never returns an earlier or undefined instant, for any profile, start and draw', async () => {
     const point = fc.record({ at: fc.nat(50), rate: fc.oneof(fc.constant(0), fc.nat(1000)) });
     const profile = fc
       .array(point, { minLength: 1, maxLength: 6 })
       .map((p) => p.sort((a, b) => a.at - b.at).map(({ at, rate }) => ({ at: at * S, rate })));
     const draw = fc.constantFrom(0, 0.3, 0.999999);
-    fc.assert(
+    await fc.assert(
       fc.property(profile, fc.nat(60), draw, (p, from, u) => {
         const next = openLoop({ kind: 'profile', points: p }, () => u);
         let at = from * S;
@@ -183,11 +183,11 @@ describe('profile', () => {
     );
   });
 
-  test('the integral of the rate up to the next arrival equals the draw, over ramps and steps', () => {
+  test('the integral of the rate up to the next arrival equals the draw, over ramps and steps', async () => {
     const point = fc.record({ at: fc.nat(20), rate: fc.integer({ min: 1, max: 1000 }) });
     const profile = fc.array(point, { minLength: 1, maxLength: 6 }).map(atMostTwoAtOnce);
     const needs = fc.integer({ min: 1, max: 20_000 });
-    fc.assert(
+    await fc.assert(
       fc.property(profile, fc.nat(25), needs, (p, from, need) => {
         const u = 1 - exp(-need / 1000);
         const then = openLoop({ kind: 'profile', points: p }, () => u)(from * S)!;

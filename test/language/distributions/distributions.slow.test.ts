@@ -1,5 +1,5 @@
 /** Tests each distribution's golden draws, goodness of fit, moments, and the monotonicity of its quantile function. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { invariant } from '../../../src/kernel/invariant.js';
 import { exp, gammaP, normalQuantile } from '../../../src/kernel/math.js';
@@ -50,8 +50,8 @@ test('the first draws of a stream and of every distribution match the golden fil
 describe.each(Object.entries(LAWS))('%s', (name, law) => {
   const { quantile: q, below } = law;
 
-  test('draws are finite, not negative, and never decrease in u', () => {
-    fc.assert(
+  test('draws are finite, not negative, and never decrease in u', async () => {
+    await fc.assert(
       fc.property(uniforms, uniforms, (a, b) => {
         const low = q(Math.min(a, b));
         const high = q(Math.max(a, b));
@@ -61,9 +61,9 @@ describe.each(Object.entries(LAWS))('%s', (name, law) => {
     );
   });
 
-  test('draws never decrease between neighbouring uniforms, including where formulas join', () => {
+  test('draws never decrease between neighbouring uniforms, including where formulas join', async () => {
     const step = (u: number): boolean => q(u) <= q(Math.min(1 - STEP, u + STEP));
-    fc.assert(fc.property(uniforms, step), { numRuns: 1500, seed: 1 });
+    await fc.assert(fc.property(uniforms, step), { numRuns: 1500, seed: 1 });
     // Numeric inversion switches tails at 1/2. The normal quantile (algorithm AS 241) switches at the other points.
     for (const join of [0.5, 0.075, 0.925, Math.exp(-25), 1 - Math.exp(-25)]) {
       const at = Math.round(join / STEP);
@@ -77,8 +77,8 @@ describe.each(Object.entries(LAWS))('%s', (name, law) => {
     }
   });
 
-  test('the quantile is the generalised inverse of the distribution', () => {
-    fc.assert(
+  test('the quantile is the generalised inverse of the distribution', async () => {
+    await fc.assert(
       fc.property(uniforms, (u) => {
         const x = q(u);
         if (name in CONTINUOUS) expect(Math.abs(below(x) - u)).toBeLessThan(1e-12);

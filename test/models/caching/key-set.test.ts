@@ -1,16 +1,16 @@
 /** The set of the keys that a cache has met. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { KeySet } from '../../../models/caching/key-set.js';
 
-test('a key is new exactly if it is new to a Set', () => {
+test('a key is new exactly if it is new to a Set', async () => {
   const key = fc.oneof(
     fc.nat(100),
     fc.integer(),
     fc.constantFrom(2 ** 31 - 1, 2 ** 31, 2 ** 32, 0.5, '1', null),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(key, { minLength: 200, maxLength: 300 }), (keys) => {
       const [tested, known] = [new KeySet(), new Set()];
       expect(keys.map((each) => tested.add(each))).toEqual(

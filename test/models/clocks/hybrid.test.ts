@@ -1,5 +1,5 @@
 /** Hybrid logical clocks are ordered like Lamport clocks, and stay as close to real time as the worst clock. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compareHybrid, type HybridStamp, stampEvent, stampReceipt } from '../../../models/clocks/hybrid.js';
 import { eventsOf, happenedBefore, steps } from './happened.js';
@@ -13,11 +13,11 @@ const stamped = (draws: { next(): IteratorResult<number> }) =>
     local: (clock, node, at) => stampEvent(clock, physical(node, at)),
     receive: (clock, seen, node, at) => stampReceipt(clock, seen, physical(node, at)),
   });
-const histories = fc.infiniteStream(fc.nat(99));
+const histories = fc.iterator(fc.nat(99), { minLength: Infinity });
 
 // Kulkarni et al. 2014, theorem 1.
-test('an event that happened before another has a smaller stamp', () => {
-  fc.assert(
+test('an event that happened before another has a smaller stamp', async () => {
+  await fc.assert(
     fc.property(histories, (draws) => {
       const events = stamped(draws);
       for (const [a, b] of happenedBefore(events))
@@ -27,8 +27,8 @@ test('an event that happened before another has a smaller stamp', () => {
   );
 });
 
-test('control: plain wall-clock time violates that order', () => {
-  const runs = fc.sample(histories, { seed: 1, numRuns: 20 });
+test('control: plain wall-clock time violates that order', async () => {
+  const runs = await fc.sample(histories, { seed: 1, numRuns: 20 });
   const wrong = runs.flatMap((draws) => {
     const events = stamped(draws);
     const time = (at: number) => physical(events[at]!.step.node, at);
@@ -38,8 +38,8 @@ test('control: plain wall-clock time violates that order', () => {
 });
 
 // Theorems 2 and 3: a stamp is at least the node's own clock, and at most the fastest clock.
-test('a timestamp lies between the node’s own clock and the fastest clock', () => {
-  fc.assert(
+test('a timestamp lies between the node’s own clock and the fastest clock', async () => {
+  await fc.assert(
     fc.property(histories, (draws) => {
       const events = stamped(draws);
       events.forEach(({ step, clock }, at) => {

@@ -1,5 +1,5 @@
 /** Lamport clocks increase along every causal chain, and order all events totally. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compareStamps, tick, witness } from '../../../models/clocks/lamport.js';
 import { eventsOf, happenedBefore, steps } from './happened.js';
@@ -12,18 +12,18 @@ const broken = (stamped: ReturnType<ReturnType<typeof stampsWith>>) =>
   happenedBefore(stamped).filter(([a, b]) => stamped[a]!.clock >= stamped[b]!.clock);
 
 // Lamport 1978, the clock condition: a -> b implies C(a) < C(b).
-test('an event that happened before another has a smaller time', () => {
-  fc.assert(
-    fc.property(fc.infiniteStream(fc.nat(99)), (draws) => {
+test('an event that happened before another has a smaller time', async () => {
+  await fc.assert(
+    fc.property(fc.iterator(fc.nat(99), { minLength: Infinity }), (draws) => {
       expect(broken(stampsWith(witness)(steps(draws)))).toEqual([]);
     }),
     { seed: 1, numRuns: 100 },
   );
 });
 
-test('control: a clock that ignores received stamps violates that order', () => {
+test('control: a clock that ignores received stamps violates that order', async () => {
   const careless = (time: number) => time + 1;
-  const runs = fc.sample(fc.infiniteStream(fc.nat(99)), { seed: 1, numRuns: 20 });
+  const runs = await fc.sample(fc.iterator(fc.nat(99), { minLength: Infinity }), { seed: 1, numRuns: 20 });
   expect(runs.some((draws) => broken(stampsWith(careless)(steps(draws))).length > 0)).toBe(true);
 });
 

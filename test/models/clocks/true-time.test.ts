@@ -1,5 +1,5 @@
 /** TrueTime with commit wait: stamps give the real-time order as long as clocks stay within their error bound. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { commitStamp, commitWait, trueTime } from '../../../models/clocks/true-time.js';
 
@@ -15,8 +15,8 @@ function stamps(first: number, second: number, gap: number, waits: boolean): rea
 }
 
 // Corbett et al. 2012, §4.1.2, external consistency invariant.
-test('a later commit has a later stamp', () => {
-  fc.assert(
+test('a later commit has a later stamp', async () => {
+  await fc.assert(
     fc.property(errors, errors, fc.nat(5), (a, b, gap) => {
       const [first, second] = stamps(a, b, gap, true);
       expect(second).toBeGreaterThan(first);

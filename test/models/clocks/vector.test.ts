@@ -1,5 +1,5 @@
 /** Vector clocks capture the happened-before relation exactly, and their join obeys the lattice laws. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   advance,
@@ -20,9 +20,9 @@ const vectors: fc.Arbitrary<Vector> = fc
 const check = { seed: 1, numRuns: 200 };
 
 // Mattern 1989, theorem 10: a happened before b exactly if V(a) < V(b).
-test('vector clocks order exactly the causally related events', () => {
-  fc.assert(
-    fc.property(fc.infiniteStream(fc.nat(99)), (draws) => {
+test('vector clocks order exactly the causally related events', async () => {
+  await fc.assert(
+    fc.property(fc.iterator(fc.nat(99), { minLength: Infinity }), (draws) => {
       const events = eventsOf(steps(draws), ORIGIN, {
         local: (clock, node) => advance(clock, node),
         receive: (clock, seen, node) => advance(join(clock, seen), node),
@@ -40,8 +40,8 @@ test('vector clocks order exactly the causally related events', () => {
   );
 });
 
-test('control: without merging received vectors, the order is wrong', () => {
-  const runs = fc.sample(fc.infiniteStream(fc.nat(99)), { seed: 1, numRuns: 20 });
+test('control: without merging received vectors, the order is wrong', async () => {
+  const runs = await fc.sample(fc.iterator(fc.nat(99), { minLength: Infinity }), { seed: 1, numRuns: 20 });
   const wrong = runs.flatMap((draws) => {
     const events = eventsOf(steps(draws), ORIGIN, {
       local: (clock: Vector, node) => advance(clock, node),
@@ -54,8 +54,8 @@ test('control: without merging received vectors, the order is wrong', () => {
   expect(wrong.length).toBeGreaterThan(0);
 });
 
-test('the join is the least upper bound', () => {
-  fc.assert(
+test('the join is the least upper bound', async () => {
+  await fc.assert(
     fc.property(vectors, vectors, vectors, (a, b, c) => {
       const both = join(a, b);
       expect(join(b, a)).toEqual(both);
@@ -68,8 +68,8 @@ test('the join is the least upper bound', () => {
   );
 });
 
-test('relations are those of a partial order', () => {
-  fc.assert(
+test('relations are those of a partial order', async () => {
+  await fc.assert(
     fc.property(vectors, vectors, (a, b) => {
       const mirrored = {
         before: 'after',

@@ -1,5 +1,5 @@
 /** Version vectors drop superseded versions and keep conflicting ones, in any order. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ORIGIN } from '../../../models/clocks/vector.js';
 import {
@@ -31,8 +31,8 @@ test('a write descends from what its writer had seen', () => {
   expect(pastOf([])).toEqual(ORIGIN);
 });
 
-test('the remaining versions are the same in any order, cover all writes, and are mutually concurrent', () => {
-  fc.assert(
+test('the remaining versions are the same in any order, cover all writes, and are mutually concurrent', async () => {
+  await fc.assert(
     fc.property(writes, (all) => {
       const left = maximal(all);
       expect(new Set(maximal([...all].reverse()))).toEqual(new Set(left));

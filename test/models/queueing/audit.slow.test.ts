@@ -2,7 +2,7 @@
  * For any station and faults, the counters balance, nothing is thrown, and every event queue gives
  * the same run. The tests run whole scenarios, including clients and faults.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { builtinModels } from '../../../models/index.js';
 import { GAUGE } from '../../../src/analysis/record/gauge.js';
@@ -118,10 +118,10 @@ function unbalanced({ timeSeries, violations, stopped }: RunRecord): readonly st
   return [...problemsIn(timeSeries), ...thrown, ...(stopped === undefined ? [] : [stopped])];
 }
 
-test('the counters of every station balance for any workload', () => {
+test('the counters of every station balance for any workload', async () => {
   let customers = 0;
   let dropped = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(scenario, fc.nat(1000), (text, seed) => {
       const record = run(text, String(seed));
       expect([text, unbalanced(record)]).toEqual([text, []]);

@@ -21,6 +21,7 @@ import {
   crdtSet,
 } from '../../../models/replication/multi-leader/crdts.js';
 import type { Resolution } from '../../../models/replication/multi-leader/resolution.js';
+import { runDetailsOf } from '../../../src/host/testing/run-details.js';
 import type { Json } from '../../../src/model/index.js';
 import {
   counterMergedBySum,
@@ -45,12 +46,12 @@ import {
 
 const RUNS = { seed: 2011, numRuns: 300 };
 /** The property must fail on its result, not because of an error in the test. */
-const fails = (property: fc.IProperty<unknown>): boolean => {
-  const { failed, errorInstance } = fc.check(property, RUNS);
+const fails = (property: fc.Property<unknown>): boolean => {
+  const { failed, errorInstance } = runDetailsOf(property, RUNS);
   return failed && errorInstance instanceof Error && errorInstance.name === 'AssertionError';
 };
 // biome-ignore lint/suspicious/noExplicitAny: properties of different tuples, of which only the verdict matters
-const asProperty = (property: fc.IProperty<any>): fc.IProperty<unknown> => property;
+const asProperty = (property: fc.Property<any>): fc.Property<unknown> => property;
 
 const COUNTER = ['add', 'inc', 'dec'];
 const SET = ['add', 'add', 'remove'];
@@ -119,8 +120,8 @@ describe('operations in any causal order converge', () => {
       asProperty(converges(listWithoutOrder, LIST, treeInOrder)),
     ],
   ] as const;
-  test.each(cases)('%s', (_name, right, wrong) => {
-    fc.assert(right, RUNS);
+  test.each(cases)('%s', async (_name, right, wrong) => {
+    await fc.assert(right, RUNS);
     expect(fails(wrong)).toBe(true);
   });
 });
@@ -128,22 +129,22 @@ describe('operations in any causal order converge', () => {
 describe('states merge', () => {
   const contents = <S>({ content }: Replica<S>): S => content;
 
-  test('PN-counter', () => {
+  test('PN-counter', async () => {
     const way = { of: contents, value: valueOfPN, oracle: sumOf };
     const zeroed = ({ content }: Replica<{ up: readonly number[]; down: readonly number[] }>) => ({
       up: [0, 1, 2].map((index) => content.up[index] ?? 0),
       down: [0, 1, 2].map((index) => content.down[index] ?? 0),
     });
-    fc.assert(merges(crdtCounter, COUNTER, { ...way, of: zeroed, merge: mergePN }), RUNS);
+    await fc.assert(merges(crdtCounter, COUNTER, { ...way, of: zeroed, merge: mergePN }), RUNS);
     expect(fails(asProperty(merges(crdtCounter, COUNTER, { ...way, of: zeroed, merge: mergedBySum })))).toBe(
       true,
     );
   });
 
-  test('LWW-register', () => {
+  test('LWW-register', async () => {
     const value = (register: LwwRegister<Json> | undefined) => register?.value ?? null;
     const way = { of: contents, value, oracle: latestOf };
-    fc.assert(merges(crdtRegister, ['write'], { ...way, merge: mergeLww<LwwRegister<Json>> }), RUNS);
+    await fc.assert(merges(crdtRegister, ['write'], { ...way, merge: mergeLww<LwwRegister<Json>> }), RUNS);
     const byArrival = (a: LwwRegister<Json> | undefined, b: typeof a) =>
       a === undefined || (b !== undefined && b.stamp.time >= a.stamp.time) ? b : a;
     const broken = { ...way, merge: byArrival };

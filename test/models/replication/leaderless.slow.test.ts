@@ -1,5 +1,5 @@
 /** Leaderless replication in small scenarios: what is refused, what is returned, and how replicas come to agree. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   childrenOf,
@@ -192,8 +192,8 @@ describe.each(['lww', 'version-vector'] as const)('merging, %s', (rule) => {
   const of = (list: readonly Version[]) =>
     list.reduce<readonly Version[]>((all, each) => merge(rule, all, [each]), []);
 
-  test('is a join: order, grouping and repetition do not matter', () => {
-    fc.assert(
+  test('is a join: order, grouping and repetition do not matter', async () => {
+    await fc.assert(
       fc.property(lists, lists, lists, (a, b, c) => {
         const x = of(a);
         const y = of(b);

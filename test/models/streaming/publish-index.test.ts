@@ -1,13 +1,13 @@
 /** The index of publishes against a plain map. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { PublishIndex } from '../../../models/streaming/log/publish-index.js';
 
-test('it finds each publish in any order of ids, also repeated ones, until its offset is forgotten', () => {
+test('it finds each publish in any order of ids, also repeated ones, until its offset is forgotten', async () => {
   const steps = fc.array(fc.record({ id: fc.nat(40), forgets: fc.boolean(), kept: fc.nat(12) }), {
     minLength: 30,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (all) => {
       const index = new PublishIndex();
       const known = new Map<number, number>();

@@ -1,5 +1,5 @@
 /** A log behaves the same whether or not its batches are packed. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SEGMENT_BATCHES } from '../../../models/streaming/log/segment.js';
 import { StoredLog } from '../../../models/streaming/log/stored-log.js';
@@ -45,9 +45,9 @@ const operation = fc.oneof(
   offset.map((at) => (log: StoredLog) => log.truncate(at)),
 );
 
-test('every operation has the same result', () => {
+test('every operation has the same result', async () => {
   const all = batches();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 6 }), (operations) => {
       const [plain, packed] = [logOf(all), logOf(all)];
       StoredLog.pack([packed], 0);

@@ -1,5 +1,5 @@
 /** A store keeps its guarantees behind the balancer, whatever its parameters, under the faults of a hunt. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { parseScenario } from '../../../src/host/builtin.js';
@@ -65,7 +65,7 @@ test.each([
   ['replication/leader-tokens-hunt.yaml', {}],
   ['replication/chain-hunt.yaml', {}],
   ['replication/leaderless-hunt.yaml', { resend: 'idempotent' }],
-])('%s keeps its guarantees behind a balancer with %o', (file, fixed) => {
+])('%s keeps its guarantees behind a balancer with %o', async (file, fixed) => {
   let checked = 0;
   const property = fc.property(anyParams, oneOf('never', 'on-answer'), fc.nat(), (params, cancel, seed) => {
     const { failures, unknown, expectations } = caseOf(behind(file, { ...params, ...fixed }, cancel), seed);
@@ -73,7 +73,7 @@ test.each([
     expect(unknown).toBeUndefined();
     checked += expectations[0]!.checked;
   });
-  fc.assert(property, { numRuns: effort(6, 200), seed: 1 });
+  await fc.assert(property, { numRuns: effort(6, 200), seed: 1 });
   expect(checked).toBeGreaterThan(0);
 });
 

@@ -1,6 +1,6 @@
 /** The geometry of the system diagram, on random graphs with cycles, long names and up to 25 groups. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Box, Point } from '../../../reports/charts/system/geometry.js';
 import { graphSpec } from '../../../reports/charts/system/graph.js';
@@ -149,8 +149,8 @@ const positionsOf = ({ width, height, nodes, edges }: Scene) => [
   edges.map(({ path, arrowhead, label }) => [path, arrowhead, label]),
 ];
 
-test('nothing overlaps, and no position depends on the moment', () => {
-  fc.assert(
+test('nothing overlaps, and no position depends on the moment', async () => {
+  await fc.assert(
     fc.property(diagrams, fc.constantFrom(undefined, 0.6, 2), (diagram, aspect) => {
       const whole = sceneOf(diagram, { aspect });
       const moment = sceneOf(structuredClone(diagram), { aspect, at_s: 1.7 });
@@ -178,9 +178,9 @@ const placed = (diagram: Diagram, choices: readonly number[]): Diagram => ({
   faults: diagram.faults.map((fault) => ({ ...fault, kind: 'outage' })),
 });
 
-test('a frame contains the groups of its region, and touches no other group or frame', () => {
+test('a frame contains the groups of its region, and touches no other group or frame', async () => {
   const choices = fc.array(fc.nat(4), { minLength: 25, maxLength: 25 });
-  fc.assert(
+  await fc.assert(
     fc.property(diagrams, choices, fc.constantFrom(undefined, 2), (plain, chosen, aspect) => {
       const scene = sceneOf(placed(plain, chosen), { aspect });
       const { frames, nodes, width, height } = scene;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { summary } from '../../../reports/pages/run-page.js';
 import { wrap } from '../../../reports/pages/terminal-text.js';
@@ -152,8 +152,8 @@ describe('text', () => {
     .array(fc.string({ unit: 'grapheme-ascii', maxLength: 30 }), { maxLength: 20 })
     .map((w) => w.join(' '));
 
-  test('wrapping keeps every character in order, and the width', () => {
-    fc.assert(
+  test('wrapping keeps every character in order, and the width', async () => {
+    await fc.assert(
       fc.property(words, fc.integer({ min: 5, max: 60 }), (text, width) => {
         const lines = wrap(text, width);
         expect(lines.join('').replace(/\s/g, '')).toBe(text.replace(/\s/g, ''));

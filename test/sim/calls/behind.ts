@@ -1,5 +1,5 @@
 /** Changes a scenario of the repository so that its clients reach the store through a chain of forwarding services. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { builtinModels } from '../../../models/index.js';
 import { type CaseOutcome, runCase } from '../../../src/experiment/hunt/case.js';
 import { generateScenario } from '../../../src/experiment/hunt/generate.js';

@@ -3,7 +3,7 @@
  *
  * `CASES=2000 npx vitest run --config test/vitest.config.ts test/sim/calls/stores-behind-services.slow.test.ts` is a long campaign.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { effort } from '../../support/effort.js';
 import { type Settings, scenarioOf } from '../../support/small-scenario.js';
@@ -13,14 +13,14 @@ import { anyPolicy, behind, carefulPolicy, caseOf, chainOf, type Service } from 
 const CASES = Number(process.env.CASES ?? effort(10, 50));
 const MS = 1_000_000;
 
-function holds(file: string, settings: Settings, policy: typeof anyPolicy) {
+async function holds(file: string, settings: Settings, policy: typeof anyPolicy) {
   const store = scenarioOf(file, settings);
   const property = fc.property(chainOf(policy), fc.nat(), (services, seed) => {
     const { failures, unknown } = caseOf(behind(store, services), seed);
     expect(failures.map(({ signature, explanation }) => `${signature}: ${explanation}`)).toEqual([]);
     expect(unknown).toBeUndefined();
   });
-  fc.assert(property, { numRuns: CASES, seed: 1 });
+  await fc.assert(property, { numRuns: CASES, seed: 1 });
 }
 
 /** Returns the first failure found for a store behind one group of services. */

@@ -1,5 +1,5 @@
 /** Clients: open and closed loops, timeouts, redirects, retries, limits, and histories that respect real time. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Operation } from '../../../src/analysis/history/history.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
@@ -296,8 +296,8 @@ describe('histories', () => {
     }
   }
 
-  test('respect real time, and a session has at most one operation in flight, under any faults', () => {
-    fc.assert(
+  test('respect real time, and a session has at most one operation in flight, under any faults', async () => {
+    await fc.assert(
       fc.property(setting, ({ open, count, retry, loss, duplicate, crash }) => {
         const client = {
           count,

@@ -1,15 +1,15 @@
 /** Sessions run one operation at a time and have unique numbers. Dropped sessions leave no state. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Session, Sessions } from '../../../src/sim/workload/sessions.js';
 
-test('a session has one operation at a time, and is not used again unless it is released', () => {
+test('a session has one operation at a time, and is not used again unless it is released', async () => {
   const step = fc.record({
     client: fc.nat(2),
     act: fc.constantFrom('take', 'release', 'drop'),
     which: fc.nat(9),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 80 }), (script) => {
       let allocated = 0;
       const sessions = new Sessions(3, () => allocated++);

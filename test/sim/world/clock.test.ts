@@ -1,6 +1,7 @@
 /** Clock offset, drift and jumps, and their effect on timers. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { runDetailsOf } from '../../../src/host/testing/run-details.js';
 import { scheduleFaults } from '../../../src/sim/faults/schedule.js';
 import { createClock } from '../../../src/sim/world/clock.js';
 import { all, constant, createWorld, fault, MS, modelOf } from '../../support/world.js';
@@ -15,13 +16,13 @@ describe('a clock', () => {
     expect(createClock(0, -0.25).monotonic(1000)).toBe(750);
   });
 
-  test('a wait takes less virtual time on a fast clock and more on a slow one, and never ends early', () => {
+  test('a wait takes less virtual time on a fast clock and more on a slow one, and never ends early', async () => {
     expect(createClock(0, 0).inVirtualTime(1000)).toBe(1000);
     expect(createClock(0, 0.25).inVirtualTime(1000)).toBe(800);
     expect(createClock(0, -0.2).inVirtualTime(1000)).toBe(1250);
     expect(createClock(0, 0).inVirtualTime(0.5)).toBe(1); // whole nanoseconds
     expect(createClock(0, 0.25).onClock(801)).toBe(1001);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.double({ min: -0.4, max: 0.9, noNaN: true }), fc.nat(1e9), (drift, wait) => {
         const clock = createClock(0, drift);
         const took: number = clock.inVirtualTime(wait);
@@ -77,8 +78,8 @@ describe('a clock', () => {
   }
   const forward = (values: readonly number[]) => values.every((v, i) => i === 0 || v >= values[i - 1]!);
 
-  test('the monotonic clock never goes back, whatever happens', () => {
-    fc.assert(
+  test('the monotonic clock never goes back, whatever happens', async () => {
+    await fc.assert(
       fc.property(acts, (script) => forward(readings(script, 'monotonic'))),
       { seed: 1 },
     );
@@ -86,7 +87,7 @@ describe('a clock', () => {
 
   test('negative control: the wall clock can go back', () => {
     const property = fc.property(acts, (script) => forward(readings(script, 'wall')));
-    expect(fc.check(property, { seed: 1 }).failed).toBe(true);
+    expect(runDetailsOf(property, { seed: 1 }).failed).toBe(true);
   });
 });
 

@@ -1,6 +1,7 @@
 /** Disks: what survives a crash, the order in which syncs complete, and the effect of disk faults. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { runDetailsOf } from '../../../src/host/testing/run-details.js';
 import { createStreams } from '../../../src/kernel/random.js';
 import { createDisk, type DiskCondition, type NodeDisk } from '../../../src/sim/world/disk.js';
 import { crash, start } from '../../../src/sim/world/lifecycle.js';
@@ -57,8 +58,8 @@ function crashed(synced: readonly Write[], pending: readonly Write[], keep: numb
 }
 
 describe('a crash', () => {
-  test('loses exactly what was not synced', () => {
-    fc.assert(
+  test('loses exactly what was not synced', async () => {
+    await fc.assert(
       fc.property(writes, writes, (synced, pending) => {
         const { content, lost } = crashed(synced, pending, 0);
         expect(content).toEqual(expectedContent(synced));
@@ -68,8 +69,8 @@ describe('a crash', () => {
     );
   });
 
-  test('with torn writes keeps a prefix of the pending writes, in order', () => {
-    fc.assert(
+  test('with torn writes keeps a prefix of the pending writes, in order', async () => {
+    await fc.assert(
       fc.property(
         writes,
         writes,
@@ -98,11 +99,11 @@ describe('a crash', () => {
       const prefixes = pending.map((_, i) => expectedContent(pending.slice(0, i)));
       expect([...prefixes, expectedContent(pending)]).toContainEqual(expectedContent(kept));
     });
-    expect(fc.check(reordered, { seed: 1 }).failed).toBe(true);
+    expect(runDetailsOf(reordered, { seed: 1 }).failed).toBe(true);
   });
 
-  test('leaves the disk consistent for later writes and crashes', () => {
-    fc.assert(
+  test('leaves the disk consistent for later writes and crashes', async () => {
+    await fc.assert(
       fc.property(writes, writes, writes, (first, second, third) => {
         const { disk } = crashed(first, second, 0);
         for (const w of third) apply(disk, w);

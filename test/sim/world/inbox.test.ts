@@ -1,5 +1,5 @@
 /** Pauses and delays lose no messages and keep their order. Paused work takes longer by the length of the pause. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { AnyModel } from '../../../src/model/index.js';
 import { crash, delay, endDelay, pause, resume, start } from '../../../src/sim/world/lifecycle.js';
@@ -68,11 +68,11 @@ describe('a pause', () => {
     expect(db.mode).toBe('up');
   });
 
-  test('suspends work in service, for any number of pauses', () => {
+  test('suspends work in service, for any number of pauses', async () => {
     const pauses = fc.array(fc.tuple(fc.integer({ min: 1, max: 20 }), fc.integer({ min: 1, max: 20 })), {
       maxLength: 6,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(pauses, fc.integer({ min: 1, max: 60 }), (gaps, service) => {
         const log: string[] = [];
         const work = (_s: unknown, _m: unknown, ctx: Ctx) => {
@@ -185,9 +185,9 @@ describe('a delay of each message', () => {
     expect(log).toEqual(['21 numbered 3']); // it is handled at 31 ms, and the clock restarted at 10 ms
   });
 
-  test('any mixture of pauses and delays keeps the order and loses nothing', () => {
+  test('any mixture of pauses and delays keeps the order and loses nothing', async () => {
     const acts = fc.array(fc.tuple(fc.constantFrom('send', 'pause', 'delay'), fc.nat(6)), { maxLength: 60 });
-    fc.assert(
+    await fc.assert(
       fc.property(acts, fc.boolean(), (script, shuffleTies) => {
         const log: string[] = [];
         const { world, db, when } = pair(noting(log), {

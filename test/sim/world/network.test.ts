@@ -1,5 +1,5 @@
 /** The network: loss rates, latencies, ordering, bandwidth, corruption, per-link rules, and stable random draws. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { normalQuantile } from '../../../src/kernel/math.js';
 import type { Link } from '../../../src/language/links/link.js';
@@ -278,8 +278,8 @@ describe('random draws are stable', () => {
 
   const turns = fc.array(fc.nat(7), { minLength: 1, maxLength: 80 });
 
-  test('other nodes and their traffic never change a latency', () => {
-    fc.assert(
+  test('other nodes and their traffic never change a latency', async () => {
+    await fc.assert(
       fc.property(turns, (t) => {
         expect(arrivalsOf({}, t, 3)).toEqual(arrivalsOf({}, t, 0));
       }),
@@ -287,8 +287,8 @@ describe('random draws are stable', () => {
     );
   });
 
-  test('loss, corruption and duplication never change the latency of delivered messages', () => {
-    fc.assert(
+  test('loss, corruption and duplication never change the latency of delivered messages', async () => {
+    await fc.assert(
       fc.property(turns, fc.constantFrom<Partial<Link>>({ loss: 0.3 }, { corrupt: 0.3 }), (t, faultyLink) => {
         const whole = arrivalsOf({}, t, 0);
         for (const [which, at] of arrivalsOf(faultyLink, t, 0)) expect(whole.get(which)).toBe(at);

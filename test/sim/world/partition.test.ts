@@ -1,5 +1,5 @@
 /** Tests which pairs of nodes each partition shape blocks, and how partitions and holds combine. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createStreams } from '../../../src/kernel/random.js';
 import type { Partition } from '../../../src/language/selectors/partition.js';
@@ -81,8 +81,8 @@ describe('for any number of nodes and any seed', () => {
     return members.map((a) => members.filter((b) => b !== a && !blocks(a, b)).length).sort((a, b) => a - b);
   }
 
-  test('halves: each node reaches its own half', () => {
-    fc.assert(
+  test('halves: each node reaches its own half', async () => {
+    await fc.assert(
       fc.property(setting, (s) => {
         const small = Math.floor(s.count / 2);
         const large = s.count - small;
@@ -95,8 +95,8 @@ describe('for any number of nodes and any seed', () => {
     );
   });
 
-  test('bridge: one node reaches all, the others their side and the bridge', () => {
-    fc.assert(
+  test('bridge: one node reaches all, the others their side and the bridge', async () => {
+    await fc.assert(
       fc.property(setting, (s) => {
         if (s.count < 3) return;
         const left = Math.floor((s.count - 1) / 2);
@@ -112,8 +112,8 @@ describe('for any number of nodes and any seed', () => {
     );
   });
 
-  test('ring: each node reaches two', () => {
-    fc.assert(
+  test('ring: each node reaches two', async () => {
+    await fc.assert(
       fc.property(setting, (s) => {
         expect(reach(s, 'ring')).toEqual(Array<number>(s.count).fill(Math.min(2, s.count - 1)));
       }),

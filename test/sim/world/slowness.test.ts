@@ -1,5 +1,5 @@
 /** Work on a slow node takes longer by a factor, whenever it began. Timers and clocks are not affected. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { meanOf } from '../../../src/analysis/metrics/histogram.js';
 import { stationsIn } from '../../../src/analysis/metrics/of-record.js';
@@ -96,8 +96,8 @@ describe('a slow node', () => {
 
   test.each(['fifo', 'preemptive', 'srpt', 'processor-sharing'] as const)(
     'completes as much %s work as the integral of its speed, under any faults',
-    (discipline) => {
-      fc.assert(
+    async (discipline) => {
+      await fc.assert(
         fc.property(phases, services, (script, jobs) => {
           const { world, db, when, done } = startJobs(discipline, jobs);
           const speeds: { readonly from: number; readonly speed: number }[] = [{ from: MS, speed: 1 }];

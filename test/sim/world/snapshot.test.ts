@@ -1,7 +1,8 @@
 /** What a node has persisted is isolated from its memory. `structuredClone` is the oracle. */
 import { inspect } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { runDetailsOf } from '../../../src/host/testing/run-details.js';
 import { withPersisted } from '../../../src/sim/world/snapshot.js';
 
 interface Holder {
@@ -35,7 +36,7 @@ function damage(value: unknown): void {
 }
 
 const isolates = (create: () => Holder) =>
-  fc.check(
+  runDetailsOf(
     fc.property(fc.array(values, { minLength: 1, maxLength: 3 }), (states) => {
       const node = create();
       return states.every((state) => {

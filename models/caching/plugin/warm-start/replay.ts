@@ -56,7 +56,7 @@ export function* pastUses(
   let total = 0;
   const cumulative = sources.map(({ rate }) => (total += rate));
   const isHeld = new Map<number, boolean>();
-  for (let at = -span; ; ) {
+  for (let at = -span; ;) {
     at -= log(1 - draw()) / total;
     if (!(at < 0)) return;
     const { kind, space, from, keys } = sources[firstAbove(cumulative, draw() * total)]!;

@@ -125,7 +125,7 @@ const KEYS_PER_CYCLE = 10_000;
  * Runs one cycle, and returns the time of the next.
  */
 function expiryCycle(store: Store, volatile: Buckets, policy: Redis, until: number): number {
-  for (let budget = KEYS_PER_CYCLE; budget > 0; ) {
+  for (let budget = KEYS_PER_CYCLE; budget > 0;) {
     const before = volatile.count;
     let seen = 0;
     while (seen < Math.min(SAMPLE, before) && volatile.count > 0) {

@@ -76,7 +76,7 @@ function sumsOf(base: number, amounts: readonly number[]): readonly Range[] | un
 /** Merges two sorted lists. */
 function united(a: readonly Range[], b: readonly Range[]): readonly Range[] {
   const result: [number, number][] = [];
-  for (let i = 0, j = 0; i < a.length || j < b.length; ) {
+  for (let i = 0, j = 0; i < a.length || j < b.length;) {
     const takesFirst = j === b.length || (i < a.length && a[i]![0] <= b[j]![0]);
     const [from, to] = takesFirst ? a[i++]! : b[j++]!;
     const last = result.at(-1);

@@ -54,7 +54,7 @@ export function earliestStuck(
       if (first.suspects.length > 0) break;
     }
     const suspects = first.suspects.map(({ id }) => ends.findIndex((one) => one.id === id));
-    for (let from = 0, to = suspects.length; from < to; ) {
+    for (let from = 0, to = suspects.length; from < to;) {
       const middle = (from + to) >> 1;
       const index = suspects[middle]!;
       if (!isSettledAt(index)) return;

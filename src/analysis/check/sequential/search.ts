@@ -127,7 +127,7 @@ function createPrefix(ordering: Ordering) {
     },
     /** Appends all legal reads and unobserved writes to the order. They cannot make another operation illegal. */
     takeFree(): void {
-      for (let changed = true; changed; ) {
+      for (let changed = true; changed;) {
         changed = false;
         steps += rest;
         for (const node of progress.heads()) {

@@ -60,8 +60,7 @@ export interface Estimate {
  * operation.
  */
 export type Missing =
-  | { readonly why: Exclude<NoValue, NoResponse> }
-  | Extract<Measure, { kind: 'no response' }>;
+  { readonly why: Exclude<NoValue, NoResponse> } | Extract<Measure, { kind: 'no response' }>;
 
 /** Quantiles in the rows of results. */
 export const ROW_QUANTILES: readonly number[] = [0.5, 0.9, 0.99, 0.999];

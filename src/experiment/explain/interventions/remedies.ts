@@ -253,7 +253,7 @@ async function nextPassing(
   while (passed.length === 0 && (await advance({ priorityMin: 0 })));
   const hasFree = () => passed.some((each) => isConvincing(each) && rankOf(each.moves) < RANK.hardware);
   const race = () => RACE[hasFree() ? 'withFree' : 'withoutFree'];
-  for (const began = trials.spent(); passed.length > 0 && trials.spent() - began < race().share; ) {
+  for (const began = trials.spent(); passed.length > 0 && trials.spent() - began < race().share;) {
     const isRace = passed.some(isConvincing);
     const hasFreeLeft = await advance({ priorityMin: race().priorityMin, isRace, isWanted: isFree });
     const hasOthersLeft = await advance({ priorityMin: isRace ? LIKELY : 0, isRace, size: BATCH_SIZE / 2 });

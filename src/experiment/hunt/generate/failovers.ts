@@ -97,7 +97,7 @@ export function failovers(setting: Setting, timeout: Duration): readonly Drawn[]
   const isTooLate = (fault: Drawn) =>
     (cluster.healedAt === undefined ? fault.at + fault.duration! : overBy(fault)) > end;
   const plan = companions.flatMap(({ throughout }) => throughout);
-  for (let time = timeout * (1 + 2 * choose.share()); ; ) {
+  for (let time = timeout * (1 + 2 * choose.share()); ;) {
     const duration = rounded(timeout * spread(choose, 1.3, isAtOnce ? 2.2 : 3));
     const round = { victim: nextVictim(), at: toStep(time), duration };
     const faults = [cutOff(protocol, round, lost), ...companions.flatMap(({ during }) => during(round))];

@@ -40,7 +40,7 @@ export function succession(setting: Setting, timeout: Duration): readonly Drawn[
   const mayRequest =
     cluster.healedAt === undefined && cluster.kinds.includes(request) && request.canDraw(cluster, group);
   const plan: Drawn[] = [];
-  for (let time = timeout * (1 + choose.share()); plan.length < FAULTS_MAX; ) {
+  for (let time = timeout * (1 + choose.share()); plan.length < FAULTS_MAX;) {
     const at = toStep(time);
     const duration = rounded(typical * spread(choose, 0.8, 1.25));
     // A fault waits for a node in the role for as long as it lasts.

@@ -69,7 +69,7 @@ export function awaitErasure(
   const lastAt = watch.lastAt(duration);
   const last = Math.min(lastAt + deadline + 1, WAIT_MAX * duration, END_OF_TIME);
   const least = Math.min(lastAt + duration, last);
-  for (let until = lastAt; until < last; ) {
+  for (let until = lastAt; until < last;) {
     const { deletes } = watch.record(duration);
     if (deletes.some((each) => (each.last?.to ?? each.at) - each.at > deadline)) return;
     const oldest = deletes.find((each) => each.last?.isOpen);

@@ -30,7 +30,7 @@ export async function descend(
     [[]],
   );
   let best = start;
-  for (let parts = 8; ; ) {
+  for (let parts = 8; ;) {
     const from = best;
     for (const move of moves) {
       const next = best.map((at, i) =>

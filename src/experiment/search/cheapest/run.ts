@@ -160,7 +160,7 @@ async function followDesigns(
     [search.best(), nextCheaperIn(trials, search.best())].find(
       (each) => each && !decided.has(each.design) && isProvisional(each),
     );
-  for (let isMisled = false; ; ) {
+  for (let isMisled = false; ;) {
     const design = search.next() ?? openEnd()?.design;
     if (design === undefined) return false;
     const earlier = trials.find((each) => each.design === design);

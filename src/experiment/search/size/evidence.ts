@@ -88,7 +88,7 @@ export async function* evidenceFor(
     if (first && !isComplete(first.evaluation().trial)) yield testedOf(first.evaluation(), false);
   }
   const extend = createSample(stated, position, options);
-  for (let wanted = 1; ; ) {
+  for (let wanted = 1; ;) {
     const sample = await extend(wanted);
     if (sample === undefined) return;
     const needed = sample.wanted;

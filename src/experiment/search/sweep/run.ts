@@ -42,7 +42,7 @@ export async function runSweep(
 ): Promise<SweepResult | undefined> {
   const { file, parameters, size, followed } = plan;
   const timed = await commonTimes(plan, runner);
-  for (let index = 0; index < size && !runner.stopped; ) {
+  for (let index = 0; index < size && !runner.stopped;) {
     const batch: GridPoint[] = [];
     for (; index < size && batch.length < POINTS_HELD; index++) {
       if (store.has(index)) continue;

@@ -83,7 +83,7 @@ export class Future {
   }
 
   private write(position: number, length: number): void {
-    for (let done = 0; done < length * BYTES; )
+    for (let done = 0; done < length * BYTES;)
       done += writing(() =>
         writeSync(this.file, this.pairs, done, length * BYTES - done, position * BYTES + done),
       );

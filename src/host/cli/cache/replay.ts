@@ -41,7 +41,7 @@ export async function replay(source: Source, options: CacheOptions): Promise<Rep
   process.on('SIGINT', onInterrupt);
   try {
     const work = passes(source, options, future);
-    for (let current = '', began = 0; ; ) {
+    for (let current = '', began = 0; ;) {
       const before = performance.now();
       const step = work.next(interrupted);
       if (step.done) return step.value;

@@ -69,7 +69,7 @@ const generated = (keys: Keys, seed: string): Trace => ({
   *[Symbol.iterator]() {
     const pick = keyPicker(keys, createStreams(seed).named('keys'));
     for (const batch = new Requests(); ; yield batch)
-      for (batch.length = 0; batch.length < BATCH; ) batch.keys[batch.length++] = pick();
+      for (batch.length = 0; batch.length < BATCH;) batch.keys[batch.length++] = pick();
   },
 });
 

@@ -19,15 +19,7 @@ import { listAppend, type Random, type ReadOnly, readOnly, registers } from './r
 import { type ReadModifyWrite, readModifyWrite } from './read-modify-write.js';
 
 export type TransactionKind =
-  | Random
-  | ReadOnly
-  | ReadModifyWrite
-  | Transfer
-  | Audit
-  | Reserve
-  | Increment
-  | IncrementAll
-  | Exactly;
+  Random | ReadOnly | ReadModifyWrite | Transfer | Audit | Reserve | Increment | IncrementAll | Exactly;
 
 /** The kinds of transaction, keyed by operation name. */
 export type TransactionKinds = Readonly<Record<string, TransactionKind>>;

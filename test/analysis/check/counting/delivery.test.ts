@@ -1,6 +1,6 @@
 /** Tests the delivery checkers on hand-written histories, and against Jepsen's checkers and a pairwise definition. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkCountingHistory } from '../../../../src/analysis/check/counting/from-text.js';
 import type { CountingCheckerName } from '../../../../src/analysis/history/counting-names.js';
@@ -83,8 +83,8 @@ test('the explanation of a duplicate names the fault between its deliveries', ()
   expect(failure!.window).toHaveLength(3);
 });
 
-test('on drained queues, losses and duplicates are those of total-queue', () => {
-  fc.assert(
+test('on drained queues, losses and duplicates are those of total-queue', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(3), { minLength: 1 }), (taken) => {
       const events = [
         put(0),
@@ -102,10 +102,10 @@ test('on drained queues, losses and duplicates are those of total-queue', () => 
   );
 });
 
-test('in-order reports exactly the messages that a comparison of all pairs does', () => {
+test('in-order reports exactly the messages that a comparison of all pairs does', async () => {
   const ids = [0, 1, 2, 3];
   let violations = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.shuffledSubarray([...ids, ...ids, ...ids, ...ids], { minLength: 16 }), (turns) => {
       const own = ids.map((id) => [
         ...operation(id, 'enqueue', id, id),

@@ -1,5 +1,5 @@
 /** Compares the checker for unordered queues with brute force, and tests its explanations. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { checkLinearizable } from '../../../../src/analysis/check/linearizability.js';
 import { decideQueue } from '../../../../src/analysis/check/objects/queue/decide.js';
@@ -7,6 +7,7 @@ import { UNORDERED } from '../../../../src/analysis/check/objects/queue/patterns
 import { unorderedQueue } from '../../../../src/analysis/check/objects/queue.js';
 import { ILLEGAL } from '../../../../src/analysis/check/objects/specification.js';
 import type { Operation } from '../../../../src/analysis/history/history.js';
+import { runDetailsOf } from '../../../../src/host/testing/run-details.js';
 import { isLinearizable } from '../oracle.js';
 import type { WildHistory } from '../wild-queue.js';
 import { wildQueueHistory } from '../wild-queue.js';
@@ -24,9 +25,9 @@ function agrees(history: WildHistory, informational: readonly Operation[] = hist
   return decision === undefined || (decision.kind === 'legal') === isLegal(history);
 }
 
-test('the checker for unordered queues agrees with brute force', () => {
+test('the checker for unordered queues agrees with brute force', async () => {
   const seen = { legal: 0, illegal: 0, undecided: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer(), (seed) => {
       const history = wildQueueHistory(seed);
       seen[decideQueue(history.operations, history.initial, UNORDERED, String)?.kind ?? 'undecided']++;
@@ -47,7 +48,7 @@ test.each(['enqueue', 'dequeue'])('negative control: ignoring an unfinished %s i
       history.operations.filter((one) => one.f !== f || one.outcome !== 'info'),
     );
   });
-  expect(fc.check(property, RUNS).failed).toBe(true);
+  expect(runDetailsOf(property, RUNS).failed).toBe(true);
 });
 
 describe('a message that is delivered twice', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkLinearizable } from '../../../../src/analysis/check/linearizability.js';
 import { decideQueue } from '../../../../src/analysis/check/objects/queue/decide.js';
@@ -8,6 +8,7 @@ import { queue, unorderedQueue } from '../../../../src/analysis/check/objects/qu
 import { ILLEGAL, type Specification } from '../../../../src/analysis/check/objects/specification.js';
 import { createValueCodes } from '../../../../src/analysis/check/objects/value.js';
 import type { Json, Operation } from '../../../../src/analysis/history/history.js';
+import { runDetailsOf } from '../../../../src/host/testing/run-details.js';
 import { atomicHistory, randomFrom, withOneResponseChanged } from '../atomic.js';
 import { atomicSequence } from '../atomic-objects.js';
 import { isLinearizable, knownAt } from '../oracle.js';
@@ -33,9 +34,9 @@ function agrees(history: WildHistory, evaluate: typeof decide): boolean {
 }
 
 describe('the FIFO checker', () => {
-  it('agrees with brute force', () => {
+  it('agrees with brute force', async () => {
     const seen = { legal: 0, illegal: 0, undecided: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const history = wildQueueHistory(seed);
         seen[decide(history)?.kind ?? 'undecided']++;
@@ -51,8 +52,8 @@ describe('the FIFO checker', () => {
   it.each([
     ['queue', FIFO, queue],
     ['unordered-queue', UNORDERED, unorderedQueue],
-  ] as const)('gives a legal order of all completed operations in a %s', (_, patterns, model) => {
-    fc.assert(
+  ] as const)('gives a legal order of all completed operations in a %s', async (_, patterns, model) => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const history = wildQueueHistory(seed);
         const decision = decide(history, patterns);
@@ -69,7 +70,7 @@ describe('the FIFO checker', () => {
       const patterns = FIFO.filter((pattern) => pattern !== dropped);
       const careless = (history: WildHistory) => decide(history, patterns);
       const property = fc.property(fc.integer(), (seed) => agrees(wildQueueHistory(seed), careless));
-      expect(fc.check(property, RUNS).failed).toBe(true);
+      expect(runDetailsOf(property, RUNS).failed).toBe(true);
     },
   );
 
@@ -77,7 +78,7 @@ describe('the FIFO checker', () => {
     const forgetful = ({ operations, initial }: WildHistory) =>
       decide({ operations: operations.filter((one) => one.f !== f || one.outcome !== 'info'), initial });
     const property = fc.property(fc.integer(), (seed) => agrees(wildQueueHistory(seed), forgetful));
-    expect(fc.check(property, RUNS).failed).toBe(true);
+    expect(runDetailsOf(property, RUNS).failed).toBe(true);
   });
 
   it('agrees with the search on histories too long for brute force', () => {

@@ -1,5 +1,5 @@
 /** Transaction histories as text: both formats, error messages, and robustness against arbitrary input. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { elleJson } from '../../../../src/analysis/check/transactions/elle-json.js';
 import {
@@ -170,9 +170,9 @@ describe('the checker never throws', () => {
     ),
   });
 
-  test.each(['list-append', 'rw-register'] as const)('on arbitrary histories, as %s', (model) => {
+  test.each(['list-append', 'rw-register'] as const)('on arbitrary histories, as %s', async (model) => {
     let checked = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(event, { maxLength: 8 }), (events) => {
         const other = model === 'list-append' ? /"w"/g : /"append"/g;
         const text = events

@@ -1,6 +1,6 @@
 /** Compares components, real-time order and shortest cycles with their definitions, and tests long chains. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { components } from '../../../../src/analysis/check/components.js';
 import {
@@ -55,8 +55,8 @@ const arcs = fc.array(
 );
 
 describe('graphs', () => {
-  test('strongly connected components are found and numbered in reverse topological order', () => {
-    fc.assert(
+  test('strongly connected components are found and numbered in reverse topological order', async () => {
+    await fc.assert(
       fc.property(arcs, fc.constantFrom(WW, WW | WR, WW | WR | RW), (some, allowed) => {
         const graph = graphOf(NODES, some);
         const { of, count, size } = components(graph, graph.kinds, allowed);
@@ -75,9 +75,9 @@ describe('graphs', () => {
     );
   });
 
-  test('a cycle with one anti-dependency is found exactly if there is one, and is a shortest one', () => {
+  test('a cycle with one anti-dependency is found exactly if there is one, and is a shortest one', async () => {
     let some = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(arcs, (list) => {
         const graph = graphOf(NODES, list);
         const result = shortestCycle(

@@ -1,5 +1,5 @@
 /** Compares the formulas for general distributions with phase-type Markov chains, integral equations and special cases. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { laplaceComplement } from '../../../../src/analysis/stats/theory/laplace.js';
 import { mdcWait } from '../../../../src/analysis/stats/theory/mdc.js';
@@ -208,8 +208,8 @@ describe('M/D/c', () => {
     }
   });
 
-  test('for any servers and load, results are in bounds, ordered, and obey Little’s law', () => {
-    fc.assert(
+  test('for any servers and load, results are in bounds, ordered, and obey Little’s law', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(fc.integer({ min: 1, max: 40 }), fc.constantFrom(100, 1000)),
         fc.double({ min: 0.05, max: 0.9999, noNaN: true }),

@@ -1,5 +1,5 @@
 /** Tests Little's law, and the Universal Scalability Law with its fitting procedure. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isStable } from '../../../../src/analysis/stats/theory/prediction.js';
 import { type Measurement, usl, uslPeak, uslThroughput } from '../../../../src/analysis/stats/theory/usl.js';
@@ -37,8 +37,8 @@ describe('Universal Scalability Law', () => {
     expect(uslPeak({ lambda: 1, sigma: 0.1, kappa: 0 })).toBe(Infinity);
   });
 
-  test('the fit recovers coefficients from points without noise', () => {
-    fc.assert(
+  test('the fit recovers coefficients from points without noise', async () => {
+    await fc.assert(
       fc.property(
         fc.double({ min: 1, max: 1e6, noNaN: true }),
         fc.oneof(fc.constant(0), fc.double({ min: 1e-3, max: 0.5, noNaN: true })),

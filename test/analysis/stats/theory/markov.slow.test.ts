@@ -1,5 +1,5 @@
 /** Compares the formulas for Markovian queues with numerical solutions of their Markov chains. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { equalBatches } from '../../../../src/analysis/stats/theory/batches.js';
 import {
@@ -323,8 +323,8 @@ describe('batches', () => {
   });
 });
 
-test('properties: Little’s law holds for M/M/c/K and M/M/c+M', () => {
-  fc.assert(
+test('properties: Little’s law holds for M/M/c/K and M/M/c+M', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 30 }),
       fc.integer({ min: 0, max: 30 }),

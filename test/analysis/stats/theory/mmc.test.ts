@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isStable } from '../../../../src/analysis/stats/theory/prediction.js';
 import { erlangB, erlangC, mmc } from '../../../../src/analysis/stats/theory.js';
@@ -111,8 +111,8 @@ test('an overloaded queue has no steady state, and the reason is given', () => {
   expect(theory).toMatchObject({ unstable: expect.stringMatching(/more than 2 servers/) });
 });
 
-test('properties: more servers reduce waits, and percentiles ascend and match their tail probabilities', () => {
-  fc.assert(
+test('properties: more servers reduce waits, and percentiles ascend and match their tail probabilities', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 60 }),
       fc.double({ min: 0.01, max: 0.999, noNaN: true }),

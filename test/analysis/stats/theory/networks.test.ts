@@ -1,5 +1,5 @@
 /** Compares the formulas for queueing networks, load balancing and fan-out with their Markov chains. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   forkJoin,
@@ -124,8 +124,8 @@ describe('closed networks', () => {
   const network = (demands: readonly number[]) =>
     demands.map((service, i) => ({ name: `${i}`, service, servers: 1, visits: 1 }));
 
-  test('single servers agree with the recursion, few customers or many', () => {
-    fc.assert(
+  test('single servers agree with the recursion, few customers or many', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.double({ min: 0.001, max: 3, noNaN: true }), { minLength: 1, maxLength: 5 }),
         fc.integer({ min: 1, max: 300 }),

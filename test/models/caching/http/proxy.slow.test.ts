@@ -1,6 +1,6 @@
 /** Tests the generic HTTP proxy (no `like` preset): RFC rules, use in front of other models, and configuration errors. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { printScenario } from '../../../../src/scenario/print.js';
@@ -37,7 +37,7 @@ test.each(
   expect(play(params, responses, requests)).toEqual([fetches, expected]);
 });
 
-test('every read gets a response, for any parameters and origin responses', () => {
+test('every read gets a response, for any parameters and origin responses', async () => {
   const one = (...words: string[]) => fc.constantFrom(...words);
   const settings =
     'collapse: true|lockPoll: 0s|lockTimeout: 700ms|lockAge: 0s|rush: 1|capacity: 0|staleWhileRevalidate: unlimited|errorTtl: 1s|uncacheableTtl: 0s|backgroundUpdate: false|inactive: 0s';
@@ -68,7 +68,7 @@ test('every read gets a response, for any parameters and origin responses', () =
     };
     expect(responsesWith(rest)).not.toMatch(/timeout|NaN/);
   });
-  fc.assert(property, { numRuns: effort(40, 1000), seed: 1 });
+  await fc.assert(property, { numRuns: effort(40, 1000), seed: 1 });
 });
 
 const site = ({ proxy = 'upstream: origin', headers = 'max-age=3', fault = '', users = '' }) => `

@@ -11,7 +11,7 @@ export function zipf(keys, random) {
   return () => {
     const drawn = random() * sums[keys - 1];
     let low = 0;
-    for (let high = keys - 1; low < high; ) {
+    for (let high = keys - 1; low < high;) {
       const middle = (low + high) >> 1;
       if (sums[middle] < drawn) low = middle + 1;
       else high = middle;

@@ -2,7 +2,7 @@
  * Guarantees of every algorithm: the owner is a member, all members are ranked, movement is minimal, and loads are
  * proportional to weights. Modulo is the exception.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ALGORITHMS } from '../../../../models/kit/partitioners/algorithms.js';
 import { balanceOf, loadsOf, ownersOf } from '../../../../models/kit/partitioners/balance.js';
@@ -85,8 +85,8 @@ describe.each(ALGORITHMS.map((each) => [each.name, each] as const))('%s', (_, al
   });
 
   if (algorithm.movesLeast)
-    test('a change moves only what must move', () => {
-      fc.assert(
+    test('a change moves only what must move', async () => {
+      await fc.assert(
         fc.property(histories(algorithm.weighted), ({ count, steps }) => {
           for (const { strays } of movements(algorithm, count, steps)) expect(strays).toBe(0);
         }),
@@ -94,10 +94,9 @@ describe.each(ALGORITHMS.map((each) => [each.name, each] as const))('%s', (_, al
       );
     });
   else
-    test('a change moves more than must move', () => {
-      const found = fc
-        .sample(histories(algorithm.weighted), { seed: 1, numRuns: 10 })
-        .flatMap(({ count, steps }) => movements(algorithm, count, steps));
+    test('a change moves more than must move', async () => {
+      const sample = await fc.sample(histories(algorithm.weighted), { seed: 1, numRuns: 10 });
+      const found = sample.flatMap(({ count, steps }) => movements(algorithm, count, steps));
       expect(found.some(({ strays }) => strays > 0)).toBe(true);
     });
 

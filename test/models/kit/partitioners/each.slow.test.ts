@@ -1,5 +1,5 @@
 /** Tests the guarantees that are specific to individual partitioning algorithms. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bucketOf } from '../../../../models/kit/partitioners/algorithms/jump.js';
 import { salted } from '../../../../models/kit/partitioners/algorithms/rehash.js';
@@ -35,7 +35,7 @@ const balance = (layout: Layout, keys = KEYS) =>
 
 describe('bounded loads', () => {
   // Theorem 1 of the paper guarantees no more than this.
-  test('no member exceeds its limit for any keys, and every key is placed', () => {
+  test('no member exceeds its limit for any keys, and every key is placed', async () => {
     const skewed = fc.array(fc.nat(20), { minLength: 1, maxLength: 300 });
     const weights = fc.array(fc.constantFrom(1, 2, 5), { minLength: 1, maxLength: 8 });
     const overloads = (
@@ -55,7 +55,7 @@ describe('bounded loads', () => {
       const limits = limitsOf(members, draws.length, bound);
       return loads.filter((load, i) => load > limits[i]!).length;
     };
-    fc.assert(
+    await fc.assert(
       fc.property(skewed, weights, fc.constantFrom(1, 1.1, 1.25, 2), (draws, each, bound) => {
         expect(overloads('bounded', draws, each, bound)).toBe(0);
       }),
@@ -90,9 +90,9 @@ describe('anchor', () => {
     expect(ownerIds(add(drop(start, 'n3', 'n7'), 'n3', 'n7'))).not.toEqual(before);
   });
   // Algorithms 1 and 2: removing a bucket stores the remaining working set, and its keys are rehashed into that set.
-  test('the implicit working sets match explicitly stored ones', () => {
+  test('the implicit working sets match explicitly stored ones', async () => {
     const steps = fc.array(fc.nat(1000), { minLength: 1, maxLength: 30 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         steps,
         fc.integer({ min: 2, max: 9 }),

@@ -1,7 +1,7 @@
 /** Tests the hash functions against published test vectors and other implementations. */
 import { createHash } from 'node:crypto';
 import { crc32 as zlibCrc32 } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { utf8 } from '../../../../models/kit/partitioners/hash/bytes.js';
 import { crc32 } from '../../../../models/kit/partitioners/hash/crc32.js';
@@ -137,8 +137,8 @@ test('crc32 of 123456789', () => {
 
 describe('against other implementations', () => {
   const texts = fc.string({ unit: 'grapheme', maxLength: 200 });
-  test('utf-8, md5 and crc32', () => {
-    fc.assert(
+  test('utf-8, md5 and crc32', async () => {
+    await fc.assert(
       fc.property(texts, (text) => {
         expect([...utf8(text)]).toEqual([...new TextEncoder().encode(text)]);
         expect(md5(utf8(text)).map(littleEndian).join('')).toBe(createHash('md5').update(text).digest('hex'));

@@ -1,5 +1,5 @@
 /** Arithmetic in registers of 64 bits, against BigInt. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   add,
@@ -34,8 +34,8 @@ function after(r: Constant, change: (to: Register) => void): bigint {
 }
 const modulo = (x: bigint) => BigInt.asUintN(64, x);
 
-test('sums and products', () => {
-  fc.assert(
+test('sums and products', async () => {
+  await fc.assert(
     fc.property(registers, registers, (a, b) => {
       expect(after(a, (r) => add(r, b))).toBe(modulo(big(a) + big(b)));
       expect(after(a, (r) => multiply(r, b))).toBe(modulo(big(a) * big(b)));
@@ -45,8 +45,8 @@ test('sums and products', () => {
   );
 });
 
-test('a register added to itself', () => {
-  fc.assert(
+test('a register added to itself', async () => {
+  await fc.assert(
     fc.property(registers, (a) => {
       expect(after(a, (r) => add(r, r))).toBe(modulo(2n * big(a)));
       expect(after(a, (r) => multiply(r, r))).toBe(modulo(big(a) * big(a)));
@@ -55,9 +55,9 @@ test('a register added to itself', () => {
   );
 });
 
-test('shifts and rotations', () => {
+test('shifts and rotations', async () => {
   const bits = fc.integer({ min: 1, max: 63 });
-  fc.assert(
+  await fc.assert(
     fc.property(registers, bits, (a, by) => {
       expect(after(a, (r) => xorShifted(r, by))).toBe(big(a) ^ (big(a) >> BigInt(by)));
       if (by === 32) return;

@@ -1,5 +1,5 @@
 /** Words of 64 bits taken apart, against BigInt. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   fraction,
@@ -18,8 +18,8 @@ const half = fc.oneof(
 const words = fc.tuple(half, half).map(([high, low]) => word(high, low));
 const RUNS = { seed: 1, numRuns: 2000 };
 
-test('upper halves of products', () => {
-  fc.assert(
+test('upper halves of products', async () => {
+  await fc.assert(
     fc.property(half, half, (a, b) => {
       const upper = (BigInt(a) * BigInt(b)) >> 32n;
       expect(BigInt(multiplyHigh(a, b))).toBe(upper);
@@ -29,8 +29,8 @@ test('upper halves of products', () => {
   );
 });
 
-test('remainders and fractions', () => {
-  fc.assert(
+test('remainders and fractions', async () => {
+  await fc.assert(
     fc.property(words, fc.integer({ min: 1, max: 2 ** 21 }), (a, by) => {
       expect(BigInt(remainder(a.high, a.low, by))).toBe(big(a) % BigInt(by));
       expect(fraction(a.high, a.low)).toBe(Number(big(a) >> 11n) / 2 ** 53);

@@ -10,8 +10,7 @@ const MS = 1e6;
 type Kind = 'ok' | 'silence' | Failure['kind'];
 /** The scripted response of a server to one attempt. All times in this folder are in ms. */
 export type ScriptedResponse =
-  | Kind
-  | { readonly is: Kind; readonly after?: number; readonly retryAfter?: number };
+  Kind | { readonly is: Kind; readonly after?: number; readonly retryAfter?: number };
 
 export interface Call {
   /** The start time. If absent, the call starts when the previous call has ended. */

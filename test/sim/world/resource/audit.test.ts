@@ -1,6 +1,6 @@
 /** The audit of a station accepts correct counters and detects broken resources. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { meanOf } from '../../../../src/analysis/metrics/histogram.js';
 import { auditProblems } from '../../../../src/analysis/metrics/of-record.js';
@@ -29,8 +29,8 @@ const tampered = (breakIt: (parts: Parts) => void, until = 1000) =>
     events: [[1, ({ world, db }) => breakIt(world.stations.of(db, 'cpu') as unknown as Parts)]],
   });
 
-test('correct counters pass for any end time and warm-up', () => {
-  fc.assert(
+test('correct counters pass for any end time and warm-up', async () => {
+  await fc.assert(
     fc.property(
       fc.nat(40).map((n) => 5 * n + 1),
       fc.nat(200),

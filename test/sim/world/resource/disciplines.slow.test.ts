@@ -1,8 +1,9 @@
 /** Compares each queueing discipline with a slow reference simulator on random lists of jobs. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { EventDigest } from '../../../../src/experiment/run/determinism/event-digest.js';
+import { runDetailsOf } from '../../../../src/host/testing/run-details.js';
 import type { Discipline } from '../../../../src/kernel/discipline.js';
 import type { Resource } from '../../../../src/model/index.js';
 import { drive, type Job } from './drive.js';
@@ -48,10 +49,10 @@ describe('every job has the same outcome as in the reference simulator', () => {
     for (const a of STEPPED)
       for (const b of STEPPED)
         if (a !== b)
-          expect(fc.check(agrees(a, b), { numRuns: 200, seed: 7, endOnFailure: true }).failed).toBe(true);
+          expect(runDetailsOf(agrees(a, b), { numRuns: 200, seed: 7, endOnFailure: true }).failed).toBe(true);
   });
 
-  test('random agrees with at most one job queued, and in aggregate for jobs of equal size', () => {
+  test('random agrees with at most one job queued, and in aggregate for jobs of equal size', async () => {
     const crowd = fc.property(jobsOf(fc.record({ at: fours(20), work: fours(10) }), 12), (jobs) => {
       const { fates } = drive({ servers: 1, queueLimit: 1, discipline: 'random' }, jobs, { until: UNTIL });
       expect(fates).toEqual(stepByStep({ servers: 1, queueLimit: 1 }, jobs, UNTIL));
@@ -62,7 +63,7 @@ describe('every job has the same outcome as in the reference simulator', () => {
           .toSorted((a, b) => a - b);
       expect(times('random')).toEqual(times('fifo'));
     });
-    fc.assert(crowd, { numRuns: 100, seed: 7 });
+    await fc.assert(crowd, { numRuns: 100, seed: 7 });
   });
 });
 
@@ -82,8 +83,8 @@ describe('departures match a fluid model to the nanosecond', () => {
   ] as const)
     for (const discipline of ['processor-sharing', 'fifo'] as const)
       for (const [i, pace] of paces.entries())
-        test(`${discipline}, pace ${i}, jobs ${name}`, () => {
-          fc.assert(
+        test(`${discipline}, pace ${i}, jobs ${name}`, async () => {
+          await fc.assert(
             fc.property(size, jobs(scale), ({ servers }, list) => {
               const spec: Resource = { servers, queueLimit: Infinity, discipline, ...(pace && { pace }) };
               const { fates } = drive(spec, list, { until: 1000 * scale });
@@ -99,7 +100,7 @@ describe('departures match a fluid model to the nanosecond', () => {
       const { fates } = drive({ ...spec, servers: 1 }, list, { until: 1e7 });
       close(fates, fluid({ ...spec, servers: 2 }, list), 1e7);
     });
-    expect(fc.check(property, { numRuns: 50, seed: 7, endOnFailure: true }).failed).toBe(true);
+    expect(runDetailsOf(property, { numRuns: 50, seed: 7, endOnFailure: true }).failed).toBe(true);
   });
 });
 
@@ -107,8 +108,8 @@ describe('for every discipline', () => {
   const ALL = [...STEPPED, 'random', 'processor-sharing'] as const;
   const list = jobsOf(fc.record({ at: fours(20), work: fours(10), priority: fc.nat(2) }), 12);
 
-  test('a single server has the same busy time in every window', () => {
-    fc.assert(
+  test('a single server has the same busy time in every window', async () => {
+    await fc.assert(
       fc.property(list, (jobs) => {
         const busy = ALL.map((discipline) => {
           const { metrics } = drive({ servers: 1, queueLimit: Infinity, discipline }, jobs, { until: UNTIL });
@@ -124,8 +125,8 @@ describe('for every discipline', () => {
     );
   });
 
-  test('an order that ignores job sizes does not change the number of jobs in the system', () => {
-    fc.assert(
+  test('an order that ignores job sizes does not change the number of jobs in the system', async () => {
+    await fc.assert(
       fc.property(list, (jobs) => {
         const same = jobs.map(({ at }) => ({ at, work: 12 }));
         const present = (['fifo', 'lifo', 'random'] as const).map((discipline) =>
@@ -140,8 +141,8 @@ describe('for every discipline', () => {
     );
   });
 
-  test('both event queues give the same result, and shuffled ties lose no job', () => {
-    fc.assert(
+  test('both event queues give the same result, and shuffled ties lose no job', async () => {
+    await fc.assert(
       fc.property(list, fc.constantFrom(...ALL), (jobs, discipline) => {
         const spec = { servers: 2, queueLimit: 4, discipline };
         const digest = (heap: boolean) => {

@@ -1,5 +1,5 @@
 /** Pauses and crashes, for each discipline. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Discipline } from '../../../../src/kernel/discipline.js';
 import { crash, pause, resume, start } from '../../../../src/sim/world/lifecycle.js';
@@ -22,12 +22,12 @@ const lists = fc
 const spec = (discipline: Discipline) => ({ servers: 2, queueLimit: Number.POSITIVE_INFINITY, discipline });
 
 describe.each(ALL)('%s', (discipline) => {
-  test('a pause delays all later events by its duration', () => {
+  test('a pause delays all later events by its duration', async () => {
     const gaps = fc.array(fc.tuple(fc.nat(50), fc.integer({ min: 1, max: 50 })), {
       minLength: 1,
       maxLength: 4,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(lists, gaps, (jobs, list) => {
         let t = 100;
         const pauses = list.map(([up, down]) => {
@@ -54,8 +54,8 @@ describe.each(ALL)('%s', (discipline) => {
     );
   });
 
-  test('a crash drops exactly the jobs that are present', () => {
-    fc.assert(
+  test('a crash drops exactly the jobs that are present', async () => {
+    await fc.assert(
       fc.property(lists, fc.nat(150), (jobs, at) => {
         const events: Event[] = [
           [at, ({ world, db }) => crash(world, db, 0)],

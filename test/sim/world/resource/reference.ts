@@ -60,7 +60,7 @@ export function stepByStep(spec: Resource, jobs: readonly Job[], until: number):
       serving = without(serving, customer);
     }
     fill();
-    for (let done = serving.find(({ left }) => left === 0); done !== undefined; ) {
+    for (let done = serving.find(({ left }) => left === 0); done !== undefined;) {
       fates[done.n] = ['done', t];
       serving = without(serving, done);
       fill();

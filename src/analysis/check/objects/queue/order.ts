@@ -116,7 +116,7 @@ function sortValues(items: readonly Item[], sections: readonly number[], moments
     ),
   ];
   const sortedIndices: number[] = [];
-  for (let section = 0; sortedIndices.length < items.length; ) {
+  for (let section = 0; sortedIndices.length < items.length;) {
     for (const gate of gates) gate();
     while (ready[section]?.length === 0) section++;
     const index = ready[section]?.pop();

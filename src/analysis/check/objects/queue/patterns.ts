@@ -81,7 +81,7 @@ export function occupiedSpans(items: readonly Item[]): readonly Span[] {
 function coverOf({ start, end }: Operation, items: readonly Item[]): readonly Item[] {
   const held: Item[] = [];
   let until = start;
-  for (let at = 0; held.length === 0 || until <= end; ) {
+  for (let at = 0; held.length === 0 || until <= end;) {
     let best: Item | undefined;
     for (; at < items.length && items[at]!.enqueueEnd < until; at++) {
       const item = items[at]!;

@@ -33,10 +33,7 @@ export type Query =
   | { readonly verb: 'delete'; readonly where: WhereClause | undefined };
 
 export type Statement =
-  | Query
-  | { readonly verb: 'begin' }
-  | { readonly verb: 'commit' }
-  | { readonly verb: 'rollback' };
+  Query | { readonly verb: 'begin' } | { readonly verb: 'commit' } | { readonly verb: 'rollback' };
 
 /** For each leading SQL keyword, an example and the pattern that the statement must match after {@link normal}. */
 const FORMS: Readonly<Record<string, readonly [RegExp, string]>> = {
