@@ -20,8 +20,7 @@ const costOf = (...args: string[]): { events: number; bytes: number } =>
 test.each(Object.entries(BUDGETS))('a request stays within its budget: %s', (file, budget) => {
   const { events, bytes } = costOf(file);
   expect(events).toBeLessThanOrEqual(budget.events);
-  // Each version of V8 eliminates other allocations.
-  if (process.version.startsWith('v20.')) expect(bytes).toBeLessThanOrEqual(budget.bytes);
+  expect(bytes).toBeLessThanOrEqual(budget.bytes);
 });
 
 test('one more call exceeds the budget', () => {

@@ -1,6 +1,6 @@
 /**
  * Installs the packed package beside the oldest supported and the newest optional packages, and uses the features that
- * need them. It needs the npm registry, which also provides a version of Node that the newest packages support.
+ * need them. It needs the npm registry.
  */
 import { mkdtempSync, realpathSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -56,14 +56,13 @@ const FILES = {
 const optional = Object.entries(OPTIONAL_PACKAGES);
 const PACKAGES = {
   oldest: optional.map(([name, { oldest }]) => `${name}@${oldest}`),
-  newest: [...optional.map(([name]) => `${name}@latest`), 'node@24', '@types/node@24'],
+  newest: [...optional.map(([name]) => `${name}@latest`), '@types/node@latest'],
 };
 
 describe.each(['oldest', 'newest'] as const)('beside the %s optional packages', (age) => {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'foretell-versions-')));
   const env = { ...QUIET, INIT_CWD: undefined, npm_config_audit: 'false' };
   const project = projectIn(folder, env, (line) => ['-ec', line]);
-  const node = age === 'newest' ? 'node_modules/node/bin/node' : 'node';
   const cli = join(folder, 'node_modules/foretell/dist/bundle/cli.js');
   const outputOf = (line: string) => {
     const { code, output } = project.run(line);
@@ -79,7 +78,7 @@ describe.each(['oldest', 'newest'] as const)('beside the %s optional packages', 
   afterAll(project.remove);
 
   test('foretell/testing works', () => {
-    expect(outputOf(`${node} node_modules/vitest/vitest.mjs run --testTimeout 600000`)).toContain(
+    expect(outputOf(`node node_modules/vitest/vitest.mjs run --testTimeout 600000`)).toContain(
       '5 passed (5)',
     );
   });
@@ -93,6 +92,6 @@ describe.each(['oldest', 'newest'] as const)('beside the %s optional packages', 
     const { output } = worker(cli);
     await until(() => output.stdout + output.stderr);
     expect(output.stdout + output.stderr).toContain('waiting for runs');
-    expect(outputOf(`${node} '${cli}' run ok.yaml --runs 4 --no-report --on ${url}`)).toContain('PASS');
+    expect(outputOf(`node '${cli}' run ok.yaml --runs 4 --no-report --on ${url}`)).toContain('PASS');
   });
 });

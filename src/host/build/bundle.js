@@ -16,6 +16,7 @@ import { licencesOf } from './licences.js';
 import { withSharedShapes } from './spreads.js';
 
 const FOLDER = 'dist/bundle';
+const CODE_CACHE = 'src/host/files/code-cache.ts';
 
 /**
  * Packages left out of the bundle: native code, files that are located by path, packages that the user installs, and
@@ -67,21 +68,12 @@ const YOUNG_OBJECTS = `import { setFlagsFromString } from 'node:v8';
 setFlagsFromString('--no-allocation-site-pretenuring');
 setFlagsFromString('--heap-growing-percent=80');`;
 
-/**
- * With its defaults, Node 20 spends twice as much time on optimising a short command as in the optimised code. These flags make it
- * optimise fewer functions, and inline less. Later versions do not have all of them.
- */
-const FEWER_OPTIMISATIONS = `if (process.version.startsWith('v20.')) {
-  setFlagsFromString('--interrupt-budget=130000 --max-bytecode-size-for-early-opt=0');
-  setFlagsFromString('--max-inlined-bytecode-size-cumulative=500 --no-concurrent-osr --no-parallel-scavenge');
-}`;
-
 /** Generates the ES module that loads the chunk of an entry point. */
 function entryOf({ name, fileName, exports }) {
   const loader = "import { evaluate, useCache } from './code-cache.js';";
   const start = `${loader}\nuseCache('${name}');`;
   if (name === 'cli')
-    return `#!/usr/bin/env node\n${YOUNG_OBJECTS}\n${FEWER_OPTIMISATIONS}\n${start}\nawait evaluate('${fileName}').finished;\n`;
+    return `#!/usr/bin/env node\n${YOUNG_OBJECTS}\n${start}\nawait evaluate('${fileName}').finished;\n`;
   if (name === 'worker') return `${start}\nevaluate('${fileName}');\n`;
   const [imports, packages] =
     name === 'testing' ? ["import * as vitest from 'vitest';\n", ', { vitest }'] : ['', ''];
@@ -132,10 +124,7 @@ const { output } = await bundle.generate({
 const files = new Map([
   ['program-runtime.js', runtime.code],
   ...output.map(({ fileName, code, source }) => [fileName, code ?? source]),
-  ...['code-cache', 'typescript-hooks'].map((name) => [
-    `${name}.js`,
-    transformSync(`${name}.ts`, readFileSync(`src/host/files/${name}.ts`, 'utf8')).code,
-  ]),
+  ['code-cache.js', transformSync(CODE_CACHE, readFileSync(CODE_CACHE, 'utf8')).code],
   ...output.filter(({ isEntry }) => isEntry).map((chunk) => [`${chunk.name}.js`, entryOf(chunk)]),
 ]);
 mkdirSync(FOLDER, { recursive: true });

@@ -1,8 +1,7 @@
 /** Suspends V8's optimising compiler for code that runs too briefly to repay its compilation. */
 import { cachedDataVersionTag, setFlagsFromString } from 'node:v8';
 
-/** After Node 20 only inlining is suspended, because `--opt` does not undo all effects of `--no-opt` in Node 22. */
-const FLAG = process.version.startsWith('v20.') ? 'opt' : 'turbo-inlining';
+const FLAG = 'turbo-inlining';
 
 /** Load the modules that `work` needs beforehand, because V8 rejects the code cache while its flags differ. */
 export async function unoptimised<T>(work: () => Promise<T>): Promise<T> {
