@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A hono service with unchanged lru-cache 11.6.6 runs as real code. If both options below are
+# A hono service with unchanged lru-cache 11.6.12 runs as real code. If both options below are
 # set, a fetch that was pending during a `delete` puts its old value back into the cache. The first hunt finds the stale
 # read, and the others find no failure:
 #
