@@ -13,7 +13,6 @@ import { rolldown } from 'rolldown';
 import { transformSync } from 'rolldown/utils';
 import { bundleRuntime } from '../programs/bundle-runtime.js';
 import { licencesOf } from './licences.js';
-import { withSharedShapes } from './spreads.js';
 
 const FOLDER = 'dist/bundle';
 const CODE_CACHE = 'src/host/files/code-cache.ts';
@@ -45,8 +44,6 @@ const licences = {
     this.emitFile({ type: 'asset', fileName: 'LICENSES.txt', source: licencesOf(modules) });
   },
 };
-
-const sharedShapes = { name: 'shared shapes', renderChunk: withSharedShapes };
 
 /** Replaces each `import()` of something outside the bundle by a call of the loader's `importModule`. */
 const importsByLoader = {
@@ -109,7 +106,7 @@ const bundle = await rolldown({
   },
   transform: { define: { 'import.meta.url': 'moduleUrl' } },
   preserveEntrySignatures: 'strict',
-  plugins: [sharedShapes, importsByLoader, licences],
+  plugins: [importsByLoader, licences],
 });
 const { output } = await bundle.generate({
   format: 'cjs',

@@ -7,14 +7,11 @@ import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { transformSync } from 'rolldown/utils';
 import { sourceFiles } from './sources.js';
-import { withSharedShapes } from './spreads.js';
 
 /** Unlike the time of modification, this time also advances when an older file is moved into place. */
 const changedAtMs = (path) => statSync(path, { throwIfNoEntry: false })?.ctimeMs ?? 0;
 
-const configuredAtMs = Math.max(
-  ...['tsconfig.json', 'package.json', 'src/host/build/spreads.js'].map(changedAtMs),
-);
+const configuredAtMs = Math.max(...['tsconfig.json', 'package.json'].map(changedAtMs));
 const tsconfig = { compilerOptions: JSON.parse(readFileSync('tsconfig.json', 'utf8')).compilerOptions };
 
 for (const source of sourceFiles().filter((path) => /(?<!\.d)\.ts$/.test(path))) {
@@ -27,5 +24,5 @@ for (const source of sourceFiles().filter((path) => /(?<!\.d)\.ts$/.test(path)))
     continue;
   }
   mkdirSync(dirname(output), { recursive: true });
-  writeFileSync(output, withSharedShapes(code));
+  writeFileSync(output, code);
 }

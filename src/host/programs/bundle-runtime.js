@@ -40,6 +40,8 @@ export async function bundleRuntime() {
     write: false,
     metafile: true,
     plugins: [globals],
+    // A bundled package has a field of the wrong type, about which a user can do nothing.
+    logOverride: { 'package.json': 'silent' },
   });
   return {
     code: `(function (host) {"use strict";${outputFiles[0].text}return runtime.guest;})`,
