@@ -156,7 +156,7 @@ test('only a scenario with programs loads esbuild and the code that runs them', 
         require('module').syncBuiltinESMExports();`,
     });
     const cli = [join(ROOT, 'dist/bundle/cli.js'), 'run', 's.yaml', '--no-report', '--jobs', '1'];
-    execFileSync(process.execPath, ['--require', './spy.cjs', ...cli], { cwd: folder });
+    execFileSync(process.execPath, ['--require', join(folder, 'spy.cjs'), ...cli], { cwd: folder });
     const loaded = readFileSync(join(folder, 'loaded.txt'), 'utf8');
     return ['node_modules/esbuild', 'programs/realm'].filter((name) => loaded.includes(name));
   };
