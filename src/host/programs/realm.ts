@@ -91,9 +91,6 @@ let watching: vm.Context | undefined;
 /**
  * Returns a function that calls `work`, and aborts it after the time limit. Each call starts a thread, so it is too slow
  * for single events. A program that has been aborted once gets less time, because a command may run it several times.
- *
- * If other code in the process has enabled `async_hooks.createHook`, aborting a promise callback makes Node end the
- * process. Node has no way to leave the asynchronous context of that callback.
  */
 export function createWatch(timeout = TIME_LIMIT_MS.usual): Program['watch'] {
   return (work) => {
