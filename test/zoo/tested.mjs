@@ -1,5 +1,8 @@
 /** Checks a mutant whose bug does not show in a history, by running a test file against the patched sources. */
 import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempDisposableSync, readFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
@@ -7,16 +10,18 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 export function tested({ file, find, replace, test, foundBy }) {
   const startedAt = performance.now();
   const names = foundBy.map((name) => name.replace(/[^\w ]/g, '\\$&')).join('|');
-  const args = ['run', '--config', 'test/zoo/vitest.config.ts', '--reporter=json', test, '-t', names];
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'foretell-zoo-'));
+  const report = join(folder.path, 'report.json');
+  const reporter = ['--reporter=json', `--outputFile=${report}`];
+  const args = ['run', '--config', 'test/zoo/vitest.config.ts', ...reporter, test, '-t', names];
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('VITEST')));
-  const { stdout, stderr } = spawnSync(process.execPath, ['node_modules/vitest/vitest.mjs', ...args], {
+  const { stderr } = spawnSync(process.execPath, ['node_modules/vitest/vitest.mjs', ...args], {
     cwd: ROOT,
     encoding: 'utf8',
     env: { ...env, SOURCES: '1', MUTANT: JSON.stringify({ file, find, replace }) },
   });
-  const at = stdout.indexOf('{"numTotalTestSuites"');
-  if (at < 0) throw new Error(`${test} did not run: ${stderr}`);
-  const { numPassedTests, numFailedTests, testResults } = JSON.parse(stdout.slice(at));
+  if (!existsSync(report)) throw new Error(`${test} did not run: ${stderr}`);
+  const { numPassedTests, numFailedTests, testResults } = JSON.parse(readFileSync(report, 'utf8'));
   if (numPassedTests + numFailedTests === 0) throw new Error(`${test} has no test named ${foundBy}`);
   const failed = testResults
     .flatMap(({ assertionResults }) => assertionResults)
