@@ -29,7 +29,7 @@ export { changeOf } from './experiment/run/constant-load.js';
 export { queuesBefore } from './experiment/run/hazards/messages.js';
 export { cached } from './kernel/cached.js';
 export { oneOf as pickOne } from './kernel/choose.js';
-export { greatest, groupedBy, put, sumOf } from './kernel/collect.js';
+export { greatest, put, sumOf } from './kernel/collect.js';
 export { drawFrom, hashOf, mix } from './kernel/hash.js';
 export { createStreams, type Stream } from './kernel/random.js';
 export { Waiting } from './kernel/waiting.js';

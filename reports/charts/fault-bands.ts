@@ -3,7 +3,7 @@
 import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import { groupRepeated } from '../../src/analysis/results/repeated.js';
 import type { ReportData, RunDetail } from '../../src/analysis/results/result.js';
-import { groupedBy, joined } from '../../src/kernel/collect.js';
+import { joined } from '../../src/kernel/collect.js';
 import { timeScale } from './axes.js';
 import { faultText } from './fault-text.js';
 import { seconds, short } from './text.js';
@@ -162,7 +162,7 @@ export function faultLabels(
     label: faultText(fault, oneRun && seen.length <= LINES_MAX),
   }));
   const all = [...named, ...marks].sort((a, b) => a.from_s - b.from_s);
-  const groups = [...groupedBy(all, ({ label }) => label)];
+  const groups = [...Map.groupBy(all, ({ label }) => label)];
   const placed: Label[] = [];
   const passesMark = ({ from_s, left }: Label) =>
     left < pixel(from_s) && marks.some((mark) => mark.from_s < from_s && pixel(mark.from_s) > left);

@@ -1,6 +1,5 @@
 /** Prepares the latency percentile curves of a run, with one curve per client group and operation. */
 import type { ReportData } from '../../src/analysis/results/result.js';
-import { groupedBy } from '../../src/kernel/collect.js';
 import type { Row } from './marks.js';
 import { quantity, shortNames } from './text.js';
 import { SERIES } from './theme.js';
@@ -34,7 +33,7 @@ export interface Curve {
 export function latencyCurves(data: ReportData): { curves: readonly Curve[]; left: number } {
   // Quantiles 0 and 1 (the minimum and maximum) cannot be drawn on the logarithmic axes of these charts.
   const all = data.latencyPercentiles.filter(({ quantile }) => quantile > 0 && quantile < 1);
-  const groups = groupedBy(all, ({ client, operation }) => populationOf({ of: client, operation }));
+  const groups = Map.groupBy(all, ({ client, operation }) => populationOf({ of: client, operation }));
   const bounds = boundsOn(
     data,
     ({ during, measuredAt }) => during === 'always' && measuredAt !== 'wait',

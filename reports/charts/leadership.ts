@@ -6,7 +6,6 @@
 import type { Chart, Span, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData, RunDetail } from '../../src/analysis/results/result.js';
 import { IN_CHARGE } from '../../src/analysis/results/roles.js';
-import { groupedBy } from '../../src/kernel/collect.js';
 import { timeAxis } from './axes.js';
 import { timePanel } from './fault-bands.js';
 import { byName, runFrame } from './frame.js';
@@ -60,7 +59,7 @@ export const leadership: Chart = {
 /** The points of the series in which the value of some node changes. */
 function changing({ detail }: ReportData): Point[] {
   const rows = detail.series.filter((row) => row.to_s > row.from_s);
-  const byNode = groupedBy(rows, ({ series, node }) => JSON.stringify([series, node]));
+  const byNode = Map.groupBy(rows, ({ series, node }) => JSON.stringify([series, node]));
   const changed = [...byNode.values()].filter((own) => own.some(({ value }) => value !== own[0]!.value));
   const names = new Set(changed.map((own) => own[0]!.series));
   return rows.filter(({ series }) => names.has(series));
@@ -122,14 +121,14 @@ function finding(rows: readonly Point[], name: string, detail: RunDetail): strin
       return `${next.node} takes over from ${node} as ${value} at ${seconds(next.from_s, 2)}`;
     return `The ${value} changes ${changes.length === 2 ? 'twice' : counted(changes.length, 'time')}, first at ${seconds(next.from_s, 2)}`;
   }
-  const ofGroups = [...groupedBy(taken, ({ node }) => node.split('/')[0])].flatMap(([of, own]) => {
+  const ofGroups = [...Map.groupBy(taken, ({ node }) => node.split('/')[0])].flatMap(([of, own]) => {
     const { length } = own.filter(({ node }, i) => i > 0 && node !== own[i - 1]!.node);
     return length === 0
       ? []
       : `the ${own[0]!.value} of ${of} changes ${['once', 'twice'][length - 1] ?? counted(length, 'time')}`;
   });
   if (ofGroups.length > 0 && ofGroups.length <= 2) return capital(ofGroups.join(', and '));
-  const byNode = groupedBy(
+  const byNode = Map.groupBy(
     rows.filter(({ series }) => series === name),
     ({ node }) => node,
   );

@@ -2,7 +2,6 @@
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { MeasureRow, ReportData } from '../../src/analysis/results/result.js';
-import { groupedBy } from '../../src/kernel/collect.js';
 import { highest, inTimeUnit, logTicks, shareAxis, spreadsWidely, tidy, unitAxis } from './axes.js';
 import { dotPanel } from './dot-panel.js';
 import { byName, notDrawn, runFrame } from './frame.js';
@@ -48,7 +47,7 @@ export const boundedDurations = (data: ReportData, series: readonly string[]): R
 
 /** Groups the rows by measure, with the measures that have a bound first, in the order of those bounds. Measures with only one number are omitted. */
 function measuresOf(data: ReportData): Rows[] {
-  const all = [...groupedBy(data.measures, ({ measure }) => measure).values()];
+  const all = [...Map.groupBy(data.measures, ({ measure }) => measure).values()];
   const drawn = (rows: Rows) => (rows[0]!.unit === 'ratio' ? rows : rows.filter(isOnCurve));
   const texts = boundsOf(data).map(({ text }) => text);
   const rank = (rows: Rows) =>

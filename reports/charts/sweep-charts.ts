@@ -3,7 +3,6 @@
 import type { ExpectationResult, Row } from '../../src/analysis/results/result.js';
 import { counterpart } from '../../src/analysis/results/subject.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
-import { groupedBy } from '../../src/kernel/collect.js';
 import { highest } from './axes.js';
 import { sweptBound } from './expectation.js';
 import { expectationGrid } from './expectation-grid.js';
@@ -142,7 +141,7 @@ function measuresAt(points: readonly SweepPoint[]): SweptMetric[] {
   const isMeasure = ({ measured, after_ms, quantile = 1 }: Row) =>
     measured !== undefined && after_ms === undefined && quantile === 1;
   const rows = points.flatMap((point) => point.rows).filter((row) => isMeasure(row) && row.value !== null);
-  const all = [...groupedBy(rows, ({ of, metric }) => `${of} ${metric}`).values()].flatMap((own) => {
+  const all = [...Map.groupBy(rows, ({ of, metric }) => `${of} ${metric}`).values()].flatMap((own) => {
     const { metric, of, quantile } = own.find((row) => row.quantile === 1) ?? own[0]!;
     const at: RowAt = (point) =>
       point.rows.find(

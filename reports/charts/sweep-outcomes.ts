@@ -3,7 +3,6 @@
 import type { ExpectationResult } from '../../src/analysis/results/result.js';
 import { counterpart, subjectOf } from '../../src/analysis/results/subject.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
-import { groupedBy } from '../../src/kernel/collect.js';
 import { firstReasonText } from '../reason-text.js';
 import { variantsAlone, varyingParameters } from './sweep-variants.js';
 import { briefValue, counted, listed } from './text.js';
@@ -29,7 +28,7 @@ export function comparedExpectations({ points }: SweepResult): readonly Expectat
   const isCompared = (each: ExpectationResult) =>
     each.metric !== undefined || points.some((point) => failsAt(each, point));
   const ordered = [subjectOf(variants) ?? [], failed, all].flat().filter(isCompared);
-  return [...groupedBy(ordered, ({ text, metric }) => metric?.name ?? text).values()].map(([one]) => one!);
+  return [...Map.groupBy(ordered, ({ text, metric }) => metric?.name ?? text).values()].map(([one]) => one!);
 }
 
 /** The result of an expectation that has no metric, for a table cell. */
@@ -60,7 +59,7 @@ export function variantsAnswer(result: SweepResult): string | undefined {
   const compared = comparedExpectations(result);
   const failedAt = (point: SweepPoint) =>
     compared.flatMap((each) => (failsAt(each, point) ? counterpart(each, point.expectations)! : []));
-  const groups = groupedBy(failing, ({ point }) => String(failedAt(point).map(({ text }) => text)));
+  const groups = Map.groupBy(failing, ({ point }) => String(failedAt(point).map(({ text }) => text)));
   const failures = [...groups.values()].map((some) => {
     const { point } = some[0]!;
     const texts = failedAt(point).map((each) => (some.length === 1 ? withValue(each) : each.text));

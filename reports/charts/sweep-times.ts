@@ -3,7 +3,6 @@
 import type { ExpectationResult, Row } from '../../src/analysis/results/result.js';
 import { boundedSubjectOf, isRowOf, SATURATED } from '../../src/analysis/results/subject.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
-import { groupedBy } from '../../src/kernel/collect.js';
 import { quantileName, short } from './text.js';
 import { isFailure } from './unmeasured.js';
 
@@ -65,7 +64,7 @@ function boundedClasses(points: readonly SweepPoint[]): readonly Subject[] {
   const lead = boundedSubjectOf(variants);
   if (lead === undefined || Array.isArray(rowOf(lead))) return [];
   const bounded = [lead, ...(variants[0] ?? [])].flatMap(rowOf);
-  return [...groupedBy(bounded, ({ of, operation }) => `${of}.${operation}`).values()].map(([row]) => ({
+  return [...Map.groupBy(bounded, ({ of, operation }) => `${of}.${operation}`).values()].map(([row]) => ({
     metric: 'latency',
     of: row!.of,
     keyClass: row!.operation,

@@ -4,7 +4,6 @@ import type { Chart } from '../../src/analysis/results/chart.js';
 import type { ExpectationResult } from '../../src/analysis/results/result.js';
 import { counterpart } from '../../src/analysis/results/subject.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
-import { groupedBy } from '../../src/kernel/collect.js';
 import { isLogAxis, spreadsWidely } from './axes.js';
 import { COLUMNS_MAX } from './bar-table.js';
 import { type Level, populationName } from './sweep-times.js';
@@ -104,7 +103,10 @@ export function sweepView(
   const errors = errorRateOf(main, points).filter(({ name }) => !listed.some((each) => each.name === name));
   const isShared = layout.axis !== undefined && layout.variants.length === 1;
   const all = [
-    ...groupedBy([...present, ...errors], (each) => (isShared && each.percentile?.latency) || each).values(),
+    ...Map.groupBy(
+      [...present, ...errors],
+      (each) => (isShared && each.percentile?.latency) || each,
+    ).values(),
   ];
   const isChecked = (metric: Metric) => points.some((point) => checkAt(metric, point));
   const first = [main, ...present.filter(isChecked), ...errors];
@@ -161,10 +163,12 @@ function facetsOf(
   const rest = othersOf(result, axis).filter((i) => i !== by);
   const nameOf = (parameters: readonly number[], { points }: Variant) =>
     settingsText(result, parameters, points[0]!.point.at);
-  return [...groupedBy(variantsOf(result, axis), (variant) => nameOf(rest, variant))].map(([name, own]) => ({
-    name,
-    variants: own.map((variant) => ({ ...variant, name: nameOf([by], variant) })),
-  }));
+  return [...Map.groupBy(variantsOf(result, axis), (variant) => nameOf(rest, variant))].map(
+    ([name, own]) => ({
+      name,
+      variants: own.map((variant) => ({ ...variant, name: nameOf([by], variant) })),
+    }),
+  );
 }
 
 export const pointsOf = (variants: readonly Variant[]): SweepPoint[] =>

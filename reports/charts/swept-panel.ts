@@ -4,7 +4,6 @@
  */
 
 import type { Spec } from '../../src/analysis/results/chart.js';
-import { groupedBy } from '../../src/kernel/collect.js';
 import {
   highest,
   metricsUpTo,
@@ -191,6 +190,6 @@ function curveLabels(
     const place = { x: left > width - 30 ? width + 5 : left, y: height - pixelOn(y, last.value!, height) };
     return [{ text: labelOf(name, legend), color: colors[i]!, ...place }];
   });
-  const placed = [...groupedBy(labels, (label) => label.x).values()].flatMap((own) => dodged(own, height));
+  const placed = [...Map.groupBy(labels, (label) => label.x).values()].flatMap((own) => dodged(own, height));
   return outlinedTextsAt(placed, { fontWeight: 'bold' });
 }

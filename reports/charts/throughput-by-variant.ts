@@ -2,7 +2,7 @@
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
-import { groupedBy, sumOf } from '../../src/kernel/collect.js';
+import { sumOf } from '../../src/kernel/collect.js';
 import { highest, timeAxis } from './axes.js';
 import { frame, notDrawn } from './frame.js';
 import { group } from './marks.js';
@@ -34,7 +34,7 @@ const panelsOf = ({ points }: SweepResult) =>
   points
     .filter(({ reasons }) => reasons.every(({ kind }) => kind !== 'guard'))
     .flatMap((point) =>
-      [...groupedBy(point.throughputOverTime ?? [], ({ client }) => client)].map(([client, rows]) => {
+      [...Map.groupBy(point.throughputOverTime ?? [], ({ client }) => client)].map(([client, rows]) => {
         const failed = sumOf(rows, (row) => (row.outcome === 'ok' ? 0 : row.rate_per_s));
         return { point, client, rows, errors: failed / (sumOf(rows, (row) => row.rate_per_s) || 1) };
       }),
@@ -45,7 +45,7 @@ function finding(result: SweepResult): string {
   const varying = varyingParameters(result);
   const spread = (all: readonly { errors: number }[]) =>
     highest(all.map(({ errors }) => errors)) + highest(all.map(({ errors }) => 1 - errors));
-  const [client, own] = [...groupedBy(panelsOf(result), (panel) => panel.client)].sort(
+  const [client, own] = [...Map.groupBy(panelsOf(result), (panel) => panel.client)].sort(
     (a, b) => spread(b[1]) - spread(a[1]),
   )[0]!;
   const values = own.map(({ point, errors }) => ({
@@ -61,7 +61,7 @@ function spec(result: SweepResult): Spec {
   const varying = varyingParameters(result);
   const all = panelsOf(result);
   const drawn = all.slice(0, PANELS_MAX);
-  const byClient = groupedBy(drawn, ({ client }) => client);
+  const byClient = Map.groupBy(drawn, ({ client }) => client);
   const isByClient = byClient.size > 1;
   const columns = isByClient ? Math.min(4, byClient.size) : drawn.length > 9 ? 4 : drawn.length > 4 ? 3 : 2;
   // Client groups have their own scales, so each of their panels needs room for an axis.

@@ -1,7 +1,7 @@
 /** Words the values that a file does not state and that acted. Each line begins with the setting to write. */
 import { formatBitRate, formatCount, formatNumber, trimZeros } from '../../src/analysis/format.js';
 import { type Assumed, isOfBandwidth } from '../../src/analysis/results/assumed.js';
-import { greatest, groupedBy } from '../../src/kernel/collect.js';
+import { greatest } from '../../src/kernel/collect.js';
 
 export const assumedTexts = (assumed: readonly Assumed[] = []): string[] =>
   assumed.map((each) => `${textOf(each)}${each.at === undefined ? '' : ` (at ${each.at})`}.`);
@@ -13,7 +13,7 @@ export function assumedTextsOfVariants(
 ): string[] {
   const all = variants.flatMap(({ text, assumed = [] }) => assumed.map((each) => ({ ...each, text })));
   const keyOf = (each: Assumed) => (isOfBandwidth(each) ? each.setting : `${each.setting} ${each.effect}`);
-  return [...groupedBy(all, keyOf).values()].map((alike) => {
+  return [...Map.groupBy(all, keyOf).values()].map((alike) => {
     const most = greatest(alike, ({ amount }) => amount)!;
     const isSame = alike.length === variants.length && alike.every((each) => textOf(each) === textOf(most));
     return `${textOf(most)}${isSame ? '' : ` (${alike.length > 1 ? 'most ' : ''}${preposition} ${most.text})`}.`;

@@ -6,7 +6,7 @@ import type { DesignResult } from '../../src/analysis/results/design.js';
 import { budgetText, periodNoun } from '../../src/analysis/results/error-budget.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import { type TrialResult, triggerText } from '../../src/analysis/results/stability.js';
-import { greatest, groupedBy } from '../../src/kernel/collect.js';
+import { greatest } from '../../src/kernel/collect.js';
 import { formatRatio } from '../../src/kernel/format.js';
 import { firstFew, listed } from '../../src/kernel/text.js';
 import { remedyText } from '../advice-text.js';
@@ -338,7 +338,7 @@ function mainAssumptions(design: DesignResult): string[] {
     { where: ' near the limit', assumed: limit?.assumed },
   ].flatMap(({ where, assumed = [] }) => assumed.map((each) => ({ ...each, where })));
   return [
-    ...[...groupedBy(all, ({ setting }) => setting).values()]
+    ...[...Map.groupBy(all, ({ setting }) => setting).values()]
       .map((own) => greatest(own, ({ where, amount }) => (where === '' ? Infinity : amount))!)
       .map((each) => `${assumedInWords(each)}${each.where}.`),
     ...(run.faults.length === 0

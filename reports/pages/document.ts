@@ -4,7 +4,6 @@
  */
 
 import type { Assumption } from '../../src/analysis/results/assumption.js';
-import { groupedBy } from '../../src/kernel/collect.js';
 import { listed } from '../../src/kernel/text.js';
 import { assumptionBlocks } from './assumptions.js';
 import { escapeHtml, writeBlocks as writeHtml } from './html.js';
@@ -200,7 +199,7 @@ function forReaders(block: Block): Block[] {
 /** Each assumption once. One that the first result does not share names the answers that rest on it. */
 function assumptionsOfAll(parts: readonly DocumentPart[]): Assumption[] {
   const uses = parts.flatMap(({ assumptions }, i) => assumptions.map((each) => ({ ...each, number: i + 1 })));
-  const distinct = groupedBy(uses, ({ topic, lines }) => JSON.stringify([topic, lines]));
+  const distinct = Map.groupBy(uses, ({ topic, lines }) => JSON.stringify([topic, lines]));
   const merged = Array.from(distinct.values(), (same) => {
     const { number, scope, ...assumption } = same[0]!;
     const names = same.map(
@@ -208,7 +207,7 @@ function assumptionsOfAll(parts: readonly DocumentPart[]): Assumption[] {
     );
     return number === 1 && scope === undefined ? assumption : { ...assumption, scope: answersText(names) };
   });
-  return [...groupedBy(merged, ({ topic }) => topic).values()].flat();
+  return [...Map.groupBy(merged, ({ topic }) => topic).values()].flat();
 }
 
 const answersText = (numbers: readonly (number | string)[]): string =>
@@ -219,9 +218,9 @@ export function versionWarnings(parts: readonly DocumentPart[], currentOf: Curre
   const uses = parts.flatMap(({ scenarios }, i) => scenarios.map((each) => ({ ...each, number: i + 1 })));
   const named = (some: readonly { readonly number: number }[]) =>
     answersText([...new Set(some.map(({ number }) => number))]);
-  const ofFiles = [...groupedBy(uses, ({ file }) => file)].flatMap(([file, own]) => {
+  const ofFiles = [...Map.groupBy(uses, ({ file }) => file)].flatMap(([file, own]) => {
     const current = currentOf(file);
-    const versions = [...groupedBy(own, ({ digest }) => digest).values()];
+    const versions = [...Map.groupBy(own, ({ digest }) => digest).values()];
     const outdated = own.filter(({ digest }) => current !== undefined && digest !== current);
     const stale = outdated.length === 0 ? [] : [`${file} has changed since it gave ${named(outdated)}.`];
     const mixed = `The results come from ${versions.length} versions of ${file}: ${versions.map(named).join('; ')}.`;

@@ -11,7 +11,7 @@ import {
   trimZeros,
 } from '../../src/analysis/format.js';
 import type { EstimatedResource, EstimateResult } from '../../src/analysis/results/estimate.js';
-import { groupedBy, sumOf } from '../../src/kernel/collect.js';
+import { sumOf } from '../../src/kernel/collect.js';
 import { painter, wrap } from './terminal-text.js';
 
 type Line = readonly [label: string, text: string];
@@ -138,8 +138,8 @@ function omittedLines({ omitted }: EstimateResult, width: number): readonly stri
   if (omitted.length === 0) return [];
   const nameOf = ({ kind, name }: (typeof omitted)[number]) =>
     kind === 'cost' ? `cost of ${name}` : (name ?? 'all resources');
-  const lines = [...groupedBy(omitted, ({ reason }) => reason)].flatMap(([reason, items]) => {
-    const groups = [...groupedBy(items, ({ group }) => group)].map(
+  const lines = [...Map.groupBy(omitted, ({ reason }) => reason)].flatMap(([reason, items]) => {
+    const groups = [...Map.groupBy(items, ({ group }) => group)].map(
       ([group, own]) => `${group} (${own.map(nameOf).join(', ')})`,
     );
     return wrap(`${groups.join(', ')}: ignores ${reason}`, width - 4).map(
@@ -392,7 +392,7 @@ function availabilityLines({ availability, clients }: EstimateResult): Line[] {
       const down = (1 - total) * 365 * SECONDS_PER_DAY;
       const lost = `${nines(total)}, or ${down < 1 ? 'under 1 s' : time(down)} of downtime per year`;
       if (i > 0) return [[name, lost]];
-      const texts = groupedBy(
+      const texts = Map.groupBy(
         parts.toSorted((a, b) => b.share * (1 - b.availability) - a.share * (1 - a.availability)),
         (part) =>
           `${part.nodes} of ${formatCount(part.of, 'node')}${part.isAssumed ? '' : `, each up ${nines(part.node)} by its faults`}: ${nines(part.availability)}${part.share < 0.9995 ? `, for ${percent(part.share)} of requests` : ''}`,

@@ -2,7 +2,6 @@
 
 import { formatCount } from '../../src/analysis/format.js';
 import type { HuntResult, Minimal, Unexercised } from '../../src/analysis/results/hunt.js';
-import { groupedBy } from '../../src/kernel/collect.js';
 import { listed } from '../../src/kernel/text.js';
 import { rarityMissed, setOptions } from '../advice-text.js';
 import { remark } from './overview.js';
@@ -76,8 +75,8 @@ function longerOptions({ done, requested, timeLimit_s }: HuntResult['seeds'], sh
 /** Names the groups that lack the same kinds together, as in `crash or pause fault hit web or db`. */
 function faultsText(parts: readonly Unexercised[]): string {
   const either = (names: readonly string[]) => listed(names, NAMES_MAX, 'or');
-  const groups = [...groupedBy(parts, ({ group }) => group)];
-  const alike = groupedBy(groups, ([, own]) => either(own.map(({ name }) => name)));
+  const groups = [...Map.groupBy(parts, ({ group }) => group)];
+  const alike = Map.groupBy(groups, ([, own]) => either(own.map(({ name }) => name)));
   return [...alike]
     .map(([kinds, same]) => `${kinds} fault hit ${either(same.map(([group]) => group))}`)
     .join(', and no ');

@@ -11,7 +11,7 @@ import {
 } from '../../src/analysis/format.js';
 import { groupOfNode } from '../../src/analysis/record/time-series.js';
 import type { Phases, RunEvent, SeriesRow, SeriesValue } from '../../src/analysis/results/phases.js';
-import { groupedBy, sumOf } from '../../src/kernel/collect.js';
+import { sumOf } from '../../src/kernel/collect.js';
 import { firstFew } from '../../src/kernel/text.js';
 import { MILLISECOND } from '../../src/kernel/time.js';
 import { joinedRange, seconds } from '../charts/text.js';
@@ -31,7 +31,7 @@ export function phaseTable(
   // The steps of a violation need the room, and load does not explain it.
   const rows = all.filter(({ source }) => !isViolated || source === 'client');
   if (rows.length === 0) return undefined;
-  const sorted = [...groupedBy(rows, ({ of }) => of).values()].flat();
+  const sorted = [...Map.groupBy(rows, ({ of }) => of).values()].flat();
   const titles = columns.map(({ kind, from_s, to_s }) =>
     right(kind, 9, { subtitle: joinedRange(timeText(from_s), timeText(to_s)).replace(' to ', '-') }),
   );
@@ -78,7 +78,7 @@ function valueText(
 /** One line for each group and kind of event, those of the table's periods first. */
 export function eventRemarks({ events, columns }: Phases): Remark[] {
   const start = columns[0]?.from_s ?? 0;
-  const alike = groupedBy(events, ({ kind, of, name }) =>
+  const alike = Map.groupBy(events, ({ kind, of, name }) =>
     kind === 'fault' ? '' : `${groupOfNode(of)} ${name}`,
   );
   const isOver = ({ time_s, until_s = time_s }: RunEvent) => until_s < start;

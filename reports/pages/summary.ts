@@ -3,7 +3,6 @@
 import { formatExactness } from '../../src/analysis/format.js';
 import { AT_PEAK, ENDINGS, FAILURE_LATENCY } from '../../src/analysis/metrics/metrics.js';
 import type { MeasureRow, ReportData, Row } from '../../src/analysis/results/result.js';
-import { groupedBy } from '../../src/kernel/collect.js';
 import { listed, namesGroup, number, quantileName } from '../charts/text.js';
 import { measuredCell, metricText, withKey } from './metric-cells.js';
 import {
@@ -140,7 +139,7 @@ function successful(rows: readonly (Pick<Row, 'at_least_ms' | 'successful_ms'> |
 /** How long clients waited before their failed operations returned an error. */
 function failures(rows: readonly Row[]): Block[] {
   const all = rows.filter(({ metric, operation }) => metric === FAILURE_LATENCY && operation === 'all');
-  return [...groupedBy(all, ({ of }) => of)].slice(0, FAILURES_MAX).flatMap(([client, latencies]) => {
+  return [...Map.groupBy(all, ({ of }) => of)].slice(0, FAILURES_MAX).flatMap(([client, latencies]) => {
     const values = latencies.flatMap(({ value, unit, quantile }) =>
       value === null || quantile === undefined
         ? []

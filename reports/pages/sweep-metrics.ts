@@ -5,7 +5,7 @@ import { AT_PEAK } from '../../src/analysis/metrics/metrics.js';
 import type { ExpectationResult, Row } from '../../src/analysis/results/result.js';
 import { isRowOf, SATURATED } from '../../src/analysis/results/subject.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
-import { greatest, groupedBy, sumOf } from '../../src/kernel/collect.js';
+import { greatest, sumOf } from '../../src/kernel/collect.js';
 import { sweptBound } from '../charts/expectation.js';
 import {
   levelName,
@@ -249,7 +249,7 @@ export function mainResource(points: readonly SweepPoint[]): string | undefined 
   const saturated = new Set(
     rowsOf(failing, ['utilisation', AT_PEAK]).flatMap(({ of, value }) => (value! >= SATURATED ? [of] : [])),
   );
-  const candidates = [...groupedBy(rowsOf(points, ['utilisation']), ({ of }) => of)]
+  const candidates = [...Map.groupBy(rowsOf(points, ['utilisation']), ({ of }) => of)]
     .filter(([name]) => saturated.size === 0 || saturated.has(name))
     .map(([name, rows]) => {
       const values = rows.map(({ value }) => value!).sort((a, b) => a - b);
@@ -257,7 +257,7 @@ export function mainResource(points: readonly SweepPoint[]): string | undefined 
       const mean = sumOf(values) / values.length;
       return { name, mean, highest: values.at(-1)!, change: change < CHANGE_MIN ? 0 : change };
     });
-  const ranked = [...groupedBy(candidates, ({ name }) => name.split(' ')[0]).values()]
+  const ranked = [...Map.groupBy(candidates, ({ name }) => name.split(' ')[0]).values()]
     .map((ofGroup) => greatest(ofGroup, ({ mean }) => mean)!)
     .sort((a, b) => b.change - a.change || b.highest - a.highest);
   return ranked[0]?.name;

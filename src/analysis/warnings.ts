@@ -4,7 +4,6 @@
  *
  * The types, the wording and docs/reference/warnings.md all come from the entries below.
  */
-import { groupedBy } from '../kernel/collect.js';
 import { firstFew, listed } from '../kernel/text.js';
 import { SECOND } from '../kernel/time.js';
 import { printMemory } from '../language/pod-quantity.js';
@@ -232,7 +231,7 @@ function guessesText(open: readonly { setting: string; reason: string }[]): stri
   // The other guesses concern the question, which the reader knows better than the system.
   const isOfSystem = ({ setting }: { setting: string }) => Number(setting.startsWith('nodes.'));
   const all = [
-    ...groupedBy(
+    ...Map.groupBy(
       open
         .filter((each) => policyKeyOf(each) === undefined)
         .toSorted((a, b) => isOfSystem(b) - isOfSystem(a)),

@@ -1,6 +1,5 @@
 /** Writes the settings of Kubernetes workloads and of Compose services into a draft. Only names and numbers are copied. */
 import { stringify } from 'yaml';
-import { groupedBy } from '../kernel/collect.js';
 import { listed } from '../kernel/text.js';
 import { type Draft, toScenarioName, type Written } from './draft.js';
 import type { Found } from './found.js';
@@ -102,7 +101,7 @@ export function applyManifests(draft: Draft, found: Found): void {
 /** Names each object that the import does not use, such as a DaemonSet, a CronJob or a VerticalPodAutoscaler. */
 function unusedText(found: Found): readonly string[] {
   const kinds = Array.from(
-    groupedBy(unusedObjectsOf(found), ({ kind }) => kind),
+    Map.groupBy(unusedObjectsOf(found), ({ kind }) => kind),
     ([kind, all]) => `${kind} ${all.map(({ metadata }) => metadata?.name ?? '(unnamed)').join(', ')}`,
   );
   return kinds.length === 0

@@ -6,7 +6,7 @@
  */
 import { formatDuration } from '../analysis/format.js';
 import type { Counts } from '../analysis/stats/share-interval.js';
-import { groupedBy, sumOf } from '../kernel/collect.js';
+import { sumOf } from '../kernel/collect.js';
 import { listed } from '../kernel/text.js';
 import type { Duration } from '../kernel/time.js';
 import {
@@ -96,7 +96,7 @@ function report(checks: readonly Checked[], draft: Draft, found: Found): void {
     found.warnings.push(difference);
     if (operation !== undefined && !operation.service.broker) draft.guess(firstStepOf(operation), difference);
   }
-  for (const [statistic, same] of groupedBy(checks, (each) => each.statistic))
+  for (const [statistic, same] of Map.groupBy(checks, (each) => each.statistic))
     if (same.every(({ difference }) => difference === undefined)) found.agreeing.push(statistic);
 }
 

@@ -75,13 +75,6 @@ export function pushTo<K, T>(lists: Map<K, T[]>, name: K, item: T): void {
   else known.push(item);
 }
 
-/** Groups items by name, in order of first appearance. */
-export function groupedBy<K, T>(items: Iterable<T>, nameOf: (item: T) => K): Map<K, T[]> {
-  const lists = new Map<K, T[]>();
-  for (const item of items) pushTo(lists, nameOf(item), item);
-  return lists;
-}
-
 /** Compares numbers, including infinite ones, or texts without regard to the locale. */
 export const ascending = <T extends number | string>(a: T, b: T): number => (a < b ? -1 : a > b ? 1 : 0);
 

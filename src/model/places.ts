@@ -1,5 +1,4 @@
 /** Zones and regions, and the names through which callers find a region. */
-import { groupedBy } from '../kernel/collect.js';
 import type { Json } from '../kernel/json.js';
 import type { Duration } from '../kernel/time.js';
 import { defineTrait } from './extensions.js';
@@ -65,4 +64,4 @@ export const tiersByRank = (
   nodes: readonly NodeId[],
   rankOf: (node: NodeId) => number,
 ): readonly (readonly NodeId[])[] =>
-  [...groupedBy(nodes, rankOf)].sort(([a], [b]) => a - b).map(([, tier]) => tier);
+  [...Map.groupBy(nodes, rankOf)].sort(([a], [b]) => a - b).map(([, tier]) => tier);

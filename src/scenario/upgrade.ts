@@ -65,7 +65,7 @@ export function upgrade(
     let list = upgradeMetrics(pass, value);
     for (const group of groups)
       for (const rename of measureRenames(renames, modelOf(group)))
-        list = replace(pass, list, rename, `(?<=(?<![\\w-])${escaped(group)}(?:/\\d+)?\\.)`);
+        list = replace(pass, list, rename, `(?<=(?<![\\w-])${RegExp.escape(group)}(?:/\\d+)?\\.)`);
     return list;
   });
   const used = pass.used.filter(({ from, to }) => from !== american(to));
@@ -113,7 +113,8 @@ export function currentPath(
     keys.map((key, i) => (i === at ? (known.find(({ from }) => from === key)?.to ?? key) : key)).join('.');
   if (keys[0] === 'nodes' && keys[2] === 'params')
     return ofKind(renames, 'step').reduce(
-      (each, { from, to }) => each.replace(new RegExp(`(?<=\\.\\d+\\.)${escaped(from)}(?=\\.|$)`, 'g'), to),
+      (each, { from, to }) =>
+        each.replace(new RegExp(`(?<=\\.\\d+\\.)${RegExp.escape(from)}(?=\\.|$)`, 'g'), to),
       renamed(3, paramRenames(renames, modelOf(keys[1]!))),
     );
   const moved = ofKind(renames, 'moved').find(({ from }) => path === `nodes.${keys[1]}.${from}`);
@@ -272,10 +273,13 @@ function replace(
   if (node.kind === 'map') return mapValues(node, inner);
   const { from, to } = rename;
   if (!node.text.includes(from)) return node;
-  const text = node.text.replace(new RegExp(`${before}${escaped(from)}${after}`, 'g'), (_, at: number) => {
-    pass.used.push({ offset: node.offset + (node.exact ? at : 0), from, to });
-    return to;
-  });
+  const text = node.text.replace(
+    new RegExp(`${before}${RegExp.escape(from)}${after}`, 'g'),
+    (_, at: number) => {
+      pass.used.push({ offset: node.offset + (node.exact ? at : 0), from, to });
+      return to;
+    },
+  );
   return text === node.text ? node : { ...node, value: text, text, exact: false };
 }
 
@@ -301,5 +305,3 @@ const measureRenames = (renames: readonly Rename[], model: AnyModel | undefined)
 
 const ofKind = <K extends Rename['kind']>(renames: readonly Rename[], kind: K): readonly Of<K>[] =>
   renames.filter((rename): rename is Of<K> => rename.kind === kind);
-
-const escaped = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');

@@ -231,6 +231,5 @@ function checkRole(
 /** The position of a word in an expression, for the error message. */
 function offsetOf(keyword: string, node: Node): number {
   if (node.kind !== 'scalar') return 0;
-  const escaped = keyword.replace(/[^\w]/g, '\\$&');
-  return Math.max(0, node.text.search(new RegExp(`(?<![\\w-])${escaped}(?![\\w-])`)));
+  return Math.max(0, node.text.search(new RegExp(`(?<![\\w-])${RegExp.escape(keyword)}(?![\\w-])`)));
 }

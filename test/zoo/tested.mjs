@@ -9,7 +9,7 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 /** Returns a result in the format of a campaign. The verdict is `found` if a test listed in `foundBy` fails. */
 export function tested({ file, find, replace, test, foundBy }) {
   const startedAt = performance.now();
-  const names = foundBy.map((name) => name.replace(/[^\w ]/g, '\\$&')).join('|');
+  const names = foundBy.map(RegExp.escape).join('|');
   using folder = mkdtempDisposableSync(join(tmpdir(), 'foretell-zoo-'));
   const report = join(folder.path, 'report.json');
   const reporter = ['--reporter=json', `--outputFile=${report}`];

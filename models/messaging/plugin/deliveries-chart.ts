@@ -13,7 +13,7 @@ import {
   timePanel,
 } from '../../../reports/charts/toolkit.js';
 import type { FamilyChart, ReportData, Span, Spec } from '../../../src/plugin.js';
-import { greatest, groupedBy } from '../../../src/plugin.js';
+import { greatest } from '../../../src/plugin.js';
 import { deliveriesData } from './deliveries-data.js';
 
 export const deliveriesChart: FamilyChart = {
@@ -60,7 +60,7 @@ function spec(data: ReportData): Spec {
   ]);
   const flagged = rows.filter(({ redelivered }) => redelivered).length;
   const deliveries = `${counted(rows.length)} ${rows.length === 1 ? 'delivery' : 'deliveries'}`;
-  const [busiest, own] = greatest([...groupedBy(first, ({ node }) => node!)], ([, each]) => each.length)!;
+  const [busiest, own] = greatest([...Map.groupBy(first, ({ node }) => node!)], ([, each]) => each.length)!;
   const title =
     flagged > 0
       ? `${counted(flagged)} of ${deliveries} are flagged as redelivered`

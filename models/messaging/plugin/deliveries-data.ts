@@ -1,7 +1,7 @@
 /** The dataset of the deliveries in the reported run. It feeds the chart `deliveries`, a table and exported files. */
 import { csvOf, writeJsonlHistory } from '../../../src/analysis/toolkit.js';
 import type { DatasetRun } from '../../../src/plugin.js';
-import { defineDataset, groupedBy, resultOf } from '../../../src/plugin.js';
+import { defineDataset, resultOf } from '../../../src/plugin.js';
 import { type DeliveryEvent, type DeliveryOrder, deliveryLog, ordersOf } from './delivery-log.js';
 import { flowEvents } from './flow-history.js';
 import { unpackedFlow } from './observer/packed.js';
@@ -51,7 +51,7 @@ export const deliveriesData = defineDataset<Deliveries>({
   },
   *histories(run) {
     const flows = resultOf(run.record, deliveries).filter(({ source }) => source === undefined);
-    for (const [broker, own] of groupedBy(flows, (flow) => flow.broker))
+    for (const [broker, own] of Map.groupBy(flows, (flow) => flow.broker))
       for (const [i, flow] of own.slice(0, SUBSCRIPTIONS_MAX).entries())
         yield [
           `messages/${broker}${own.length > 1 ? `.${i + 1}` : ''}.jsonl`,

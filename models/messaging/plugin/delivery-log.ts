@@ -2,7 +2,6 @@
 
 import { firstOk, type MessageHistory, type Moment, type Transfer } from '../../../src/analysis/toolkit.js';
 import { SECOND } from '../../../src/model/index.js';
-import { groupedBy } from '../../../src/plugin.js';
 import type { Flow } from './history-types.js';
 
 export interface DeliveryEvent {
@@ -95,12 +94,12 @@ export function deliveryLog(flows: readonly Flow[], end: number): readonly Deliv
 }
 
 export function ordersOf(log: readonly DeliveryEvent[]): readonly DeliveryOrder[] {
-  const subscriptions = groupedBy(log, ({ queue, consumers }) =>
+  const subscriptions = Map.groupBy(log, ({ queue, consumers }) =>
     consumers === '' ? queue : `${queue} → ${consumers}`,
   );
   return [...subscriptions].flatMap(([queue, events]) => {
-    const kinds = groupedBy(events, ({ event }) => event);
-    const nodes = groupedBy(kinds.get('delivered') ?? [], ({ node }) => `to ${node}`);
+    const kinds = Map.groupBy(events, ({ event }) => event);
+    const nodes = Map.groupBy(kinds.get('delivered') ?? [], ({ node }) => `to ${node}`);
     return [...kinds, ...(nodes.size > 1 || events[0]!.consumers.includes(' ') ? nodes : [])].map(
       ([of, some]) => ({ queue, of, count: some.length, order: rangesOf(some) }),
     );

@@ -13,7 +13,6 @@ import {
   type ExpectationKeyword,
   evaluation,
   fail,
-  groupedBy,
   nothingChecked,
   ok,
   oneOf,
@@ -176,7 +175,7 @@ export function jobOf(
     name: `${group}.${f}`,
     length,
     first: Math.max(1, Math.ceil(scenario.warmUp / length)),
-    byPeriod: groupedBy(runs, ({ period }) => period),
+    byPeriod: Map.groupBy(runs, ({ period }) => period),
     guard,
     wasSkipped: ({ admittedAt }) => guard !== undefined && admittedAt === undefined,
   };

@@ -11,7 +11,7 @@ import {
   type TransactionEvidence,
   type TransactionSteps,
 } from '../../../src/analysis/toolkit.js';
-import { type Evaluation, evaluation, groupedBy, nothingChecked } from '../../../src/plugin.js';
+import { type Evaluation, evaluation, nothingChecked } from '../../../src/plugin.js';
 
 /** Checks that every audit finds the initial total of all accounts, which is 0. */
 export const evaluateMoney = (group: string, evidence: TransactionEvidence): Evaluation =>
@@ -53,7 +53,7 @@ export const evaluateStock = (group: string, evidence: TransactionEvidence): Eva
       .sort((a, b) => a.operation.end - b.operation.end);
     if (sold.length === 0) return nothingChecked(`no reservation committed at ${group}`);
     const seen = formatCount(sold.length, 'reservation');
-    for (const [key, sales] of groupedBy(sold, ({ operation }) => stepsOf(operation)[0]![1])) {
+    for (const [key, sales] of Map.groupBy(sold, ({ operation }) => stepsOf(operation)[0]![1])) {
       const stock = sales.reduce((most, { of }) => Math.max(most, of.stock!), 0);
       const over = sales[stock];
       if (over === undefined) continue;

@@ -2,13 +2,7 @@
 
 import { calmAt, formatCount, formatInstant, jsonKey } from '../../../src/analysis/toolkit.js';
 import { type Duration, formatDuration } from '../../../src/model/index.js';
-import {
-  type Evaluation,
-  evaluation,
-  groupedBy,
-  nothingChecked,
-  type RunRecord,
-} from '../../../src/plugin.js';
+import { type Evaluation, evaluation, nothingChecked, type RunRecord } from '../../../src/plugin.js';
 import type { SagaRecord } from './sagas.js';
 
 /**
@@ -75,7 +69,7 @@ export function evaluateSales(stock: string, sagas: readonly SagaRecord[]): Eval
       `${stock} has unlimited stock and cannot oversell; set its parameter "available" to a number`,
     );
   const seen = formatCount(sold.length, 'sale');
-  for (const sales of groupedBy(sold, ({ completed }) => jsonKey(completed[0]!.key)).values()) {
+  for (const sales of Map.groupBy(sold, ({ completed }) => jsonKey(completed[0]!.key)).values()) {
     const limit = sales.flatMap(({ effects }) => effects).find(({ group }) => group === stock)?.limit ?? 0;
     if (sales.length <= limit) continue;
     const over = sales.toSorted((a, b) => a.endedAt! - b.endedAt!)[limit]!;

@@ -2,7 +2,7 @@
 
 import type { Spec } from '../../../src/analysis/results/chart.js';
 import type { CriticalPath } from '../../../src/analysis/results/system.js';
-import { groupedBy, sumOf } from '../../../src/kernel/collect.js';
+import { sumOf } from '../../../src/kernel/collect.js';
 import { highest, metricsUpTo, nameAxis } from '../axes.js';
 import { frame, notDrawn } from '../frame.js';
 import { group } from '../marks.js';
@@ -29,7 +29,9 @@ interface Panel {
 
 export function criticalPathSpec(source: Source, variants: readonly Variant[]): Spec {
   const all = variants.flatMap((variant) => panelsOf(variant, variants.length));
-  const panels = [...groupedBy(all, (each) => pathName(each.paths[0]!)).values()].flat().slice(0, PANELS_MAX);
+  const panels = [...Map.groupBy(all, (each) => pathName(each.paths[0]!)).values()]
+    .flat()
+    .slice(0, PANELS_MAX);
   const paths = panels.flatMap((each) => each.paths);
   const color = partColors(panels.flatMap(hopsOf).map(({ part }) => ({ part: PARTS[part].label })));
   const names = Math.ceil(
@@ -74,7 +76,7 @@ function finding(variants: readonly Variant[]): string {
 
 /** Creates one panel per kind of operation if they all fit, and otherwise one panel per client group. */
 function panelsOf({ name, system }: Variant, variants: number): readonly Panel[] {
-  const all = [...groupedBy(system.paths, pathName)];
+  const all = [...Map.groupBy(system.paths, pathName)];
   const kinds = all.filter(([who]) => !all.some(([other]) => other.startsWith(`${who}.`)));
   const fits = kinds.length <= Math.min(KINDS_MAX, PANELS_MAX / variants);
   const shown = fits ? kinds : all.filter(([, paths]) => paths[0]!.operation === 'all');
@@ -87,7 +89,7 @@ function hopsOf({ paths }: Panel): CriticalPath['hops'] {
     path.hops.map((hop) => ({ ...hop, share: hop.mean_ms / path.mean_ms })),
   );
   const large = hops.filter(({ share }) => share >= SHARE_MIN).sort((a, b) => b.share - a.share);
-  return [...groupedBy(large, ({ hop }) => hop).values()].slice(0, HOPS_MAX).map((same) => same[0]!);
+  return [...Map.groupBy(large, ({ hop }) => hop).values()].slice(0, HOPS_MAX).map((same) => same[0]!);
 }
 
 interface Scales {

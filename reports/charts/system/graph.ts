@@ -1,7 +1,6 @@
 /** Draws the scene of the system diagram as a Vega-Lite chart. */
 import type { Spec } from '../../../src/analysis/results/chart.js';
 import type { Diagram } from '../../../src/analysis/results/diagram.js';
-import { groupedBy } from '../../../src/kernel/collect.js';
 import { frame } from '../frame.js';
 import { group, type Row } from '../marks.js';
 import type { Source } from '../text.js';
@@ -39,7 +38,7 @@ export function graphSpec(source: Source, diagram: Diagram, name: string): Spec 
   const margin = Math.max(0, (PAGE_WIDTH / zoom - width) / 2);
   const paths = pathsAt(zoom);
   const run = source.seeds.length === 1 ? `one run (seed ${source.seeds[0]})` : 'one run';
-  const styles = groupedBy(
+  const styles = Map.groupBy(
     [...frames, ...nodes, ...edges].flatMap(({ texts }) => texts),
     ({ size, isBold, anchor }) => `${size} ${isBold} ${anchor}`,
   );

@@ -2,7 +2,7 @@
 
 import type { Spec } from '../../../src/analysis/results/chart.js';
 import type { OperationTrace, Part, SpanRow } from '../../../src/analysis/results/system.js';
-import { groupedBy, sumOf } from '../../../src/kernel/collect.js';
+import { sumOf } from '../../../src/kernel/collect.js';
 import { highest, labelledAxis, tidy } from '../axes.js';
 import { frame, notDrawn } from '../frame.js';
 import { group } from '../marks.js';
@@ -61,7 +61,7 @@ function finding(traces: readonly OperationTrace[]): string {
   const { spans } = slowest;
   const whole = spans[0]!.duration_ms;
   const periods = spans.flatMap(({ critical }) => critical);
-  const [longest] = [...groupedBy(periods, ({ part }) => part)]
+  const [longest] = [...Map.groupBy(periods, ({ part }) => part)]
     .map(([part, own]) => ({ part, time: sumOf(own, ({ duration_ms }) => duration_ms) }))
     .sort((a, b) => b.time - a.time);
   const head = `A slow ${traceName(slowest)} takes ${ms(whole)}`;

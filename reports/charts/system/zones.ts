@@ -1,6 +1,6 @@
 /** Describes where the groups of the system diagram are: the regions that frame them, and their nodes by zone. */
 import type { Diagram, DiagramFault, DiagramGroup } from '../../../src/analysis/results/diagram.js';
-import { groupedBy, sumOf } from '../../../src/kernel/collect.js';
+import { sumOf } from '../../../src/kernel/collect.js';
 import { textWidth } from '../theme.js';
 import type { Box } from './geometry.js';
 import { compact, fitted } from './labels.js';
@@ -45,7 +45,7 @@ export function tagsOf(
   const own = regionOf(group);
   if (own !== undefined && places.every(({ zone }) => zone === undefined)) return [];
   const isCoarse = own === undefined && places.length > ZONES_MAX;
-  const named = groupedBy(places, ({ region, zone = region }) => (isCoarse ? region : zone));
+  const named = Map.groupBy(places, ({ region, zone = region }) => (isCoarse ? region : zone));
   let x = 0;
   let y = 0;
   return [...named].map(([place, parts]) => {

@@ -4,7 +4,6 @@
  *
  * These checkers need no search. They run in linear time and check a million operations in seconds.
  */
-import { groupedBy } from '../../kernel/collect.js';
 import { byDeliveryName, COUNTING_FUNCTIONS, type CountingCheckerName } from '../history/counting-names.js';
 import type { Json, Operation } from '../history/history.js';
 import { validOf, worst } from '../verdict.js';
@@ -64,7 +63,7 @@ export function checkCounting(
   }
   const known = operations.filter(({ f }) => COUNTING_FUNCTIONS[name].includes(f));
   const keyed = known.filter(({ key }) => key !== undefined);
-  const byKey = groupedBy(keyed, ({ key }) => jsonKey(key!));
+  const byKey = Map.groupBy(keyed, ({ key }) => jsonKey(key!));
   if (byKey.size === 0 || checker.knowsKeys) return checker.check(known, options);
   const parts = [...byKey.values()].map((own) => ({
     key: own[0]!.key!,

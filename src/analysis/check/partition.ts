@@ -1,5 +1,5 @@
 /** Splits a history by key, because each key is an independent object. */
-import { groupedBy, mapped } from '../../kernel/collect.js';
+import { mapped } from '../../kernel/collect.js';
 import type { Json, Operation } from '../history/history.js';
 import type { FailedMeaning } from '../history/pair.js';
 import type { Verdict } from '../verdict.js';
@@ -29,7 +29,7 @@ export interface Partition {
 /** Groups operations by key. The partitions are sorted by their first operation. */
 export function partition(operations: readonly Operation[], byKey = true): Partition[] {
   const nameOf = ({ key }: Operation) => (byKey && key !== undefined ? jsonKey(key) : undefined);
-  return mapped([...groupedBy(operations, nameOf).values()], (own) => ({
+  return mapped([...Map.groupBy(operations, nameOf).values()], (own) => ({
     key: byKey ? own[0]!.key : undefined,
     operations: own,
     search: undefined,

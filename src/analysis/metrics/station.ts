@@ -4,7 +4,7 @@
  *
  * Times are in ns. Jobs that arrived during the warm-up count in the time integrals, but not in histograms and counts.
  */
-import { greatest, groupedBy, put, sumOf } from '../../kernel/collect.js';
+import { greatest, put, sumOf } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Duration } from '../../kernel/time.js';
 import { createHistogram, type Histogram, mergeHistogram } from './histogram.js';
@@ -277,7 +277,7 @@ const createVisits = (): Visits => ({
 
 export const pooledUsage = (all: readonly VersionUsage[]): readonly VersionUsage[] =>
   Array.from(
-    groupedBy(all, ({ version, ready, resource }) => `${version} ${ready} ${resource}`).values(),
+    Map.groupBy(all, ({ version, ready, resource }) => `${version} ${ready} ${resource}`).values(),
     (own) => ({
       ...own[0]!,
       busy: sumOf(own, ({ busy }) => busy),

@@ -4,7 +4,7 @@
  */
 
 import { cached } from '../../kernel/cached.js';
-import { groupedBy, sumOf } from '../../kernel/collect.js';
+import { sumOf } from '../../kernel/collect.js';
 import { MILLISECOND } from '../../kernel/time.js';
 import { edgeName, formatQuantile } from '../format.js';
 import { durationCount, statisticOf } from './durations.js';
@@ -37,7 +37,7 @@ export function seriesOf(record: TimeSeries, quantiles: readonly number[] = []):
     ),
     ...record.measures.flatMap((each) => measureSeries(record, each, wanted)),
     ...Array.from(
-      groupedBy(record.counters, ({ node, name }) => `${groupOfNode(node)} ${name}`).values(),
+      Map.groupBy(record.counters, ({ node, name }) => `${groupOfNode(node)} ${name}`).values(),
       (own) => counterSeries(record, own),
     ),
   ];
@@ -57,7 +57,7 @@ export function populationsOf({ flows, grid }: Pick<TimeSeries, 'flows' | 'grid'
   const used = flows.filter(({ cells }) => cells.some((cell) => cell !== undefined));
   const clients = new Set(used.flatMap(({ kind, group }) => (kind === 'client' ? group : [])));
   const populations = (nameOf: (flow: Flow) => string | false | undefined) =>
-    [...groupedBy(used, nameOf)].flatMap(([of, own]): Population | [] => {
+    [...Map.groupBy(used, nameOf)].flatMap(([of, own]): Population | [] => {
       const { kind, group } = own[0]!;
       if (!of) return [];
       return {

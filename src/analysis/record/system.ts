@@ -1,6 +1,6 @@
 /** Queries the record for the metrics of edges, nodes and resources in one period. */
 
-import { groupedBy, sumOf } from '../../kernel/collect.js';
+import { sumOf } from '../../kernel/collect.js';
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { EdgeMetrics, NodeMetrics, ResourceMetrics } from '../results/system.js';
 import { statisticOf } from './durations.js';
@@ -48,7 +48,7 @@ export function edgeCounts(record: TimeSeries, flow: Flow, period: Period) {
 export function edgeMetrics(record: TimeSeries, flow: Flow, period: Period): EdgeMetrics {
   const { group: from, part: to } = flow;
   const cells = cellsIn(record.grid, flow.cells, period);
-  const reasons = groupedBy(
+  const reasons = Map.groupBy(
     cells.flatMap((cell) => [...(cell.reasons ?? [])]),
     ([error]) => error,
   );

@@ -4,7 +4,6 @@
  * Faults are compared by their printed form, such as `crash db/1 at 3s for 1s`. One periodic fault and several
  * separately listed faults are therefore grouped alike.
  */
-import { groupedBy } from '../../kernel/collect.js';
 
 export interface Repeated<F> {
   /** Printed form: `crash db/1 at 3s for 1s`, or `crash db/1 for 1s, 29 times from 3s on`. */
@@ -19,7 +18,7 @@ const INSTANT = / at (\S+)(?=$| for \S+$)/;
 export function groupRepeated<F extends { readonly text: string }>(
   faults: readonly F[],
 ): readonly Repeated<F>[] {
-  const groups = groupedBy(faults, ({ text }) => text.replace(INSTANT, ''));
+  const groups = Map.groupBy(faults, ({ text }) => text.replace(INSTANT, ''));
   return [...groups].map(([what, occurrences]) => {
     const { text } = occurrences[0]!;
     if (occurrences.length === 1) return { text, occurrences };

@@ -9,7 +9,7 @@
 import { isIdle } from '../../analysis/run-record.js';
 import type { Cost } from '../../analysis/stats/episodes.js';
 import { meanLossOf, meanOfCurve, shareAfterFirst } from '../../analysis/stats/episodes.js';
-import { greatest, groupedBy, numbersFrom, sumOf } from '../../kernel/collect.js';
+import { greatest, numbersFrom, sumOf } from '../../kernel/collect.js';
 import { exp } from '../../kernel/math/exp.js';
 import { log, log1p } from '../../kernel/math/log.js';
 import { createStreams } from '../../kernel/random.js';
@@ -156,7 +156,7 @@ function branchesOf(state: State, faults: readonly RecurringFault[], parts: read
       ({ action }) => !failed.some((each) => isSameData(each.action, action)),
     );
     const [exactly = 0, ...more] = binomial(parts[fault]!, downShareOf(faults[fault]!)).slice(failed.length);
-    const branches = Array.from(groupedBy(left, nameWithRole).values(), (alike): Branch => {
+    const branches = Array.from(Map.groupBy(left, nameWithRole).values(), (alike): Branch => {
       const own = (weight * alike.length) / left.length;
       const rate = (own * exactly * more.length) / mean(faults[fault]!.mtbf);
       return { state, fault, alike, weight: own, rate, share: own * sumOf(more) };

@@ -1,7 +1,6 @@
 /** The parts that a recurring fault can hit: single nodes, or sets of nodes that fail together. */
 
 import { IN_CHARGE } from '../../analysis/results/roles.js';
-import { groupedBy } from '../../kernel/collect.js';
 import type { Selector } from '../../language/selectors/selector.js';
 import type { FaultAction } from '../../sim/faults/index.js';
 import { actionText, selectorsOf, withSelectors } from '../../sim/faults/index.js';
@@ -41,7 +40,7 @@ export function partsIn(world: World, action: FaultAction): Part[] {
     if (selector.kind === 'union') return selector.of.flatMap(split);
     if (selector.kind !== 'group' && selector.kind !== 'all')
       return [whole(withSelectors(action, () => selector))];
-    return [...groupedBy(nodesOf(selector), ({ group }) => group)].flatMap(
+    return [...Map.groupBy(nodesOf(selector), ({ group }) => group)].flatMap(
       ([{ name: group, members, model }, nodes]) => {
         const roles = IN_CHARGE.map((role) => ({ kind: 'role', role, group }) as const);
         const leading = nodes.length > 1 ? roles.findLast((each) => nodesOf(each).length > 0) : undefined;

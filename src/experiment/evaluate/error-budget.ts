@@ -10,7 +10,7 @@ import type { FailingParts, Hazard } from '../../analysis/stats/episodes.js';
 import { meanLossOf, PERIODS, periodLosses } from '../../analysis/stats/episodes.js';
 import { CONFIDENCE, type Interval, mean, meanInterval } from '../../analysis/stats/interval.js';
 import { cached } from '../../kernel/cached.js';
-import { greatest, groupedBy, put, sumOf } from '../../kernel/collect.js';
+import { greatest, put, sumOf } from '../../kernel/collect.js';
 import { formatRatio } from '../../kernel/format.js';
 import { log } from '../../kernel/math/log.js';
 import { SECOND } from '../../kernel/time.js';
@@ -158,7 +158,7 @@ function indicatorName({ of, operation, lateAfter }: Indicator): string {
 }
 
 const causeName = ({ names }: Episode): string =>
-  Array.from(groupedBy(names, String), ([name, { length }]) =>
+  Array.from(Map.groupBy(names, String), ([name, { length }]) =>
     length > 1 ? `${length} × ${name}` : name,
   ).join(' + ');
 
@@ -177,7 +177,7 @@ function causesOf(
       ciHigh: interval ? minutes(interval.high) : null,
     };
   };
-  const ofEpisodes = Array.from(groupedBy(all, causeName), ([name, own]) => {
+  const ofEpisodes = Array.from(Map.groupBy(all, causeName), ([name, own]) => {
     const { names, groups, seed, settings } = greatest(own, ({ loss, rate }) => loss / rate)!;
     return {
       name,

@@ -11,7 +11,6 @@ import type { ExpectationResult } from '../../analysis/results/result.js';
 import { costsLast } from '../../analysis/results/subject.js';
 import { type FaultRecord, isIdle, type RunRecord, type ViolationRecord } from '../../analysis/run-record.js';
 import { type Verdict, worst } from '../../analysis/verdict.js';
-import { groupedBy } from '../../kernel/collect.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario, WarmUpBy } from '../../scenario/scenario.js';
@@ -96,7 +95,7 @@ export function outcomeOfPeriod(
 
 /** One reason for each distinct cause, with the seeds of its runs. */
 export const reasonsByCause = <K extends string>(kind: K, runs: readonly Pick<LostRun, 'seed' | 'why'>[]) =>
-  [...groupedBy(runs, ({ why }) => why)].map(([why, alike]) => ({
+  [...Map.groupBy(runs, ({ why }) => why)].map(([why, alike]) => ({
     kind,
     why,
     seeds: alike.map(({ seed }) => seed),
@@ -145,7 +144,7 @@ function brokenRules(
   expectations: readonly Expectation[],
   runs: readonly RunFacts[],
 ): ReasonOf<'violation'>[] {
-  const broken = groupedBy(
+  const broken = Map.groupBy(
     runs.flatMap(({ seed, violations }) =>
       violations.filter((each) => !isNamedBy(expectations, each)).map((violation) => ({ seed, violation })),
     ),
@@ -180,7 +179,7 @@ function blockedJobs(runs: readonly RunFacts[]): Reason[] {
       stopped === undefined && job?.waitsFor ? { seed, fault: text, waitsFor: job.waitsFor } : [],
     ),
   );
-  return [...groupedBy(blocked, ({ fault }) => fault)].map(([fault, all]) => ({
+  return [...Map.groupBy(blocked, ({ fault }) => fault)].map(([fault, all]) => ({
     kind: 'blocked job',
     fault,
     waitsFor: all[0]!.waitsFor,

@@ -7,7 +7,7 @@ import type { TimeSeries } from '../../analysis/record/time-series.js';
 import type { Phases, RunEvent, SeriesRow, SeriesValue } from '../../analysis/results/phases.js';
 import type { ExpectationResult } from '../../analysis/results/result.js';
 import type { RunRecord } from '../../analysis/run-record.js';
-import { groupedBy, sumOf } from '../../kernel/collect.js';
+import { sumOf } from '../../kernel/collect.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { columnsOf } from './phases/columns.js';
@@ -90,7 +90,7 @@ function failuresOf(record: TimeSeries): Phases['failures'] {
     .filter((each) => !each.isPart || standsOut(each))
     .map(({ kind, of, cellsIn }) => {
       const cells = cellsIn(period);
-      const byReason = groupedBy(
+      const byReason = Map.groupBy(
         cells.flatMap(({ reasons = [] }) => [...reasons]),
         ([reason]) => reason,
       );

@@ -5,12 +5,11 @@
 import type { Success } from '../../analysis/results/hunt.js';
 import type { HuntReason } from '../../analysis/results/reason.js';
 import type { RunRecord } from '../../analysis/run-record.js';
-import { groupedBy } from '../../kernel/collect.js';
 
 export const successesOf = ({ clients, seed }: RunRecord): readonly Success[] =>
   clients.flatMap(({ name: client, operations }) =>
-    [...groupedBy(operations, ({ name, f }) => name ?? f)].map(([f, all]) => {
-      const errors = groupedBy(all, ({ error }) => String(error ?? 'no response'));
+    [...Map.groupBy(operations, ({ name, f }) => name ?? f)].map(([f, all]) => {
+      const errors = Map.groupBy(all, ({ error }) => String(error ?? 'no response'));
       const [error] = [...errors].sort((a, b) => b[1].length - a[1].length)[0]!;
       const count = all.filter(({ outcome }) => outcome === 'ok').length;
       return { operation: `${client}.${f}`, count, seed, error: count > 0 ? null : error };
@@ -22,7 +21,7 @@ export const sumOfSuccesses = (
   all: readonly Success[],
   place: (seed: string) => number,
 ): readonly Success[] =>
-  [...groupedBy(all, ({ operation }) => operation).values()]
+  [...Map.groupBy(all, ({ operation }) => operation).values()]
     .map((same) => {
       const count = same.reduce((sum, each) => sum + each.count, 0);
       const first = same.toSorted((a, b) => place(a.seed) - place(b.seed))[0]!;

@@ -1,5 +1,4 @@
 /** What a file plans over time, however long its runs are: single changes, cycles, and whether the load lasts. */
-import { groupedBy } from '../../kernel/collect.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { DAY } from '../../language/arrivals/daily.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -88,7 +87,7 @@ export const regularWork = (scenario: Scenario): { readonly from: Instant; reado
   ...scenario.clients.flatMap(({ from, arrivals, schedule }) => {
     // The first operation of each kind stands for the others.
     if (schedule !== undefined)
-      return Array.from(groupedBy(schedule, ({ f }) => f).values(), ([first]) => ({
+      return Array.from(Map.groupBy(schedule, ({ f }) => f).values(), ([first]) => ({
         from: first!.at,
         period: Infinity,
       }));

@@ -1,5 +1,5 @@
 /** Collects the statistics of a system from its traces. */
-import { greatest, groupedBy, pushTo, put, sumOf } from '../../kernel/collect.js';
+import { greatest, pushTo, put, sumOf } from '../../kernel/collect.js';
 import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import { PAYLOADS } from '../sizes.js';
 import { endOf, type Interval, linked } from './link.js';
@@ -359,7 +359,7 @@ class Analysis {
     // Ignore the call pattern of a failed visit, because the failure may have ended the visit early.
     if (!isFailed) addPattern(operation, slots);
     addOrder(calls.slice(0, ORDERED_MAX), slots);
-    for (const [callee, same] of groupedBy(awaited, (call) => call.callee))
+    for (const [callee, same] of Map.groupBy(awaited, (call) => call.callee))
       if (same.length > 1) operation.slotOf(callee).fanOuts.push(fanOutOf(same));
     addAttempts(service, calls, weight);
   }
@@ -381,7 +381,7 @@ function addOutcome(edge: Edge, operation: Operation, attempts: readonly Attempt
 
 function addAttempts(service: Service, calls: readonly Call[], weight: number): void {
   service.requests += weight;
-  for (const [callee, same] of groupedBy(calls, (call) => call.callee.service)) {
+  for (const [callee, same] of Map.groupBy(calls, (call) => call.callee.service)) {
     const { perVisit } = service.edgeTo(callee);
     const count = weight * sumOf(same, ({ attempts }) => attempts.length);
     perVisit.sum += count;

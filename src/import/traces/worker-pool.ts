@@ -1,6 +1,6 @@
 /** Recognises calls that a request makes through a pool of workers. */
 import { makespan } from '../../analysis/stats/makespan.js';
-import { greatest, groupedBy } from '../../kernel/collect.js';
+import { greatest } from '../../kernel/collect.js';
 import { endOf, type Interval } from './link.js';
 import type { FanOut, Slot } from './system.js';
 import { coveredBy, slackOf } from './visits.js';
@@ -26,7 +26,7 @@ export function limitOf({ fanOuts }: Slot): number | undefined {
   const pooled = fanOuts.filter(({ calls, workers }) => workers > 1 && workers < calls);
   const [limit, explained] =
     greatest(
-      groupedBy(pooled, ({ workers }) => workers),
+      Map.groupBy(pooled, ({ workers }) => workers),
       ([, same]) => same.length,
     ) ?? [];
   if (limit === undefined) return undefined;

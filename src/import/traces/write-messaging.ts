@@ -1,6 +1,6 @@
 /** Writes the queues and the log of a traced system, and connects their consumers. */
 import { formatCount, formatRatio } from '../../analysis/format.js';
-import { groupedBy, numbersFrom, sumOf } from '../../kernel/collect.js';
+import { numbersFrom, sumOf } from '../../kernel/collect.js';
 import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import { Commented, type Draft } from '../draft.js';
 import {
@@ -55,7 +55,7 @@ function writeLog(draft: Draft, name: string, topics: readonly Topic[]): void {
     params: { linger: new Commented('0s', 'the latency of the link holds the time to publish') },
   });
   let concurrency = 0;
-  for (const [service, own] of groupedBy(subscriptions, ({ operation }) => operation.service)) {
+  for (const [service, own] of Map.groupBy(subscriptions, ({ operation }) => operation.service)) {
     const params = ['nodes', service.name, 'params'];
     const handlers = concurrencyOf(own.map(({ operation }) => operation));
     concurrency = Math.max(concurrency, handlers * service.instances.size);
@@ -116,7 +116,7 @@ function concurrencyOf(operations: readonly Operation[]): number {
     })),
   );
   let most = 1;
-  for (const own of groupedBy(visits, ({ at }) => at).values()) {
+  for (const own of Map.groupBy(visits, ({ at }) => at).values()) {
     let ends: number[] = [];
     for (const { start, duration } of own.sort((a, b) => a.start - b.start)) {
       ends = [...ends.filter((end) => end > start + 1.05 * MILLISECOND), start + duration];
@@ -145,7 +145,7 @@ export function completionsOf(system: System) {
     ]),
   );
   return Array.from(
-    groupedBy(all, ([group]) => group),
+    Map.groupBy(all, ([group]) => group),
     ([group, own]) => ({
       group,
       operations: own.map(([, { operation }]) => operation),

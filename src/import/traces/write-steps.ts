@@ -4,7 +4,7 @@
 
 import { formatCount, formatDuration } from '../../analysis/format.js';
 import { mean } from '../../analysis/stats/interval.js';
-import { greatest, groupedBy, numbersFrom, sumOf } from '../../kernel/collect.js';
+import { greatest, numbersFrom, sumOf } from '../../kernel/collect.js';
 import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import { Commented, type Draft, type Written } from '../draft.js';
 import { fitMeasured, timeText } from '../fit.js';
@@ -174,7 +174,7 @@ function isWaiting({ selfTimes, stretches, durations, instances }: Operation, co
   if (!(cores > 0) || selfTimes.length === 0 || 2 * mean(selfTimes) < mean(durations)) return false;
   const crowded: number[] = [];
   const alone: number[] = [];
-  for (const visits of groupedBy(numbersFrom(0, stretches.length), (i) => instances[i]).values()) {
+  for (const visits of Map.groupBy(numbersFrom(0, stretches.length), (i) => instances[i]).values()) {
     let ends: number[] = [];
     for (const i of visits.sort((a, b) => stretches[a]!.start - stretches[b]!.start)) {
       const { start, duration } = stretches[i]!;

@@ -5,7 +5,6 @@
  */
 import type { Isolation } from '../../analysis/run-record.js';
 import { chance, oneOf, spread, weighted } from '../../kernel/choose.js';
-import { groupedBy } from '../../kernel/collect.js';
 import type { Stream } from '../../kernel/random.js';
 import { type Duration, type Instant, MILLISECOND } from '../../kernel/time.js';
 import { distribution } from '../../language/distributions/field.js';
@@ -369,7 +368,7 @@ function watch(
 
 /** Keeps holding the messages for `reaching` receivers, with one rule for each, and discards the other messages. */
 function holdForSome({ network }: World, messages: Rule['held'], reaching: number, draw: Stream): Rule[] {
-  const byReceiver = groupedBy(messages, ({ to }) => to);
+  const byReceiver = Map.groupBy(messages, ({ to }) => to);
   const reached = sample([...byReceiver.keys()], reaching, draw);
   return [...byReceiver].flatMap(([receiver, held]) => {
     const hold: Rule = { action: 'hold', blocks: () => false, affected: 0, held: [...held] };

@@ -1,6 +1,6 @@
 /** Connects the sessions of all client groups to the world. Only a run with sessions has this object. */
 import type { Misfit } from '../../analysis/results/machines.js';
-import { groupedBy, put, sumOf } from '../../kernel/collect.js';
+import { put, sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import { holdsSessions } from '../../model/connections.js';
 import type { NodeId, Request } from '../../model/message.js';
@@ -112,10 +112,12 @@ export class Sessions implements SessionHooks {
       // Half of a longer run should have all sessions.
       return move(group.name, 'ramp-up', left, 2 * endsAt);
     });
-    const drains = [...groupedBy([...this.leaving], ([node]) => node.group.name)].flatMap(([name, nodes]) => {
-      const held = sumOf(nodes, ([{ listener }]) => (listener as Listener | undefined)?.sessions ?? 0);
-      return move(name, 'drain', held, Math.max(...nodes.map(([, closedAt]) => closedAt)) + AFTER_DRAIN);
-    });
+    const drains = [...Map.groupBy([...this.leaving], ([node]) => node.group.name)].flatMap(
+      ([name, nodes]) => {
+        const held = sumOf(nodes, ([{ listener }]) => (listener as Listener | undefined)?.sessions ?? 0);
+        return move(name, 'drain', held, Math.max(...nodes.map(([, closedAt]) => closedAt)) + AFTER_DRAIN);
+      },
+    );
     return [...ramps, ...drains];
   }
 

@@ -6,7 +6,7 @@
  */
 
 import type { OperationTrace } from '../../analysis/results/system.js';
-import { groupedBy, sumOf } from '../../kernel/collect.js';
+import { sumOf } from '../../kernel/collect.js';
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
 
 /** The start of a run, 2025-01-01T00:00:00Z, because tools treat a timestamp of 0 as missing. */
@@ -20,7 +20,7 @@ type Exported = OperationTrace & { readonly sampling?: number };
 /** @param digest The run's digest of 16 hex digits, which becomes the first half of every trace id. */
 export function otlpJson(traces: readonly Exported[], digest: string, version: string): string {
   const all = traces.flatMap((trace, i) => spansOf(trace, i + 1, digest));
-  const resourceSpans = [...groupedBy(all, ({ node }) => node)].map(([node, own]) => ({
+  const resourceSpans = [...Map.groupBy(all, ({ node }) => node)].map(([node, own]) => ({
     resource: {
       attributes: attributes({
         'service.name': node.slice(0, node.lastIndexOf('/')),

@@ -15,7 +15,7 @@ import { meanInterval } from '../../../src/analysis/stats/interval.js';
 import { hottestOf, popularityOf } from '../../../src/experiment/predict/estimate/keys.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import { metricsOfRun } from '../../../src/experiment/run/summary.js';
-import { groupedBy, sumOf } from '../../../src/kernel/collect.js';
+import { sumOf } from '../../../src/kernel/collect.js';
 import { SECOND } from '../../../src/kernel/time.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import { models } from '../../support/small-scenario.js';
@@ -86,7 +86,7 @@ function comparisonsOf(estimate: EstimateResult, scenario: Scenario, runs: reado
   const unused = estimate.resources.map(
     ({ group, resource }): Reading => ({ kind: 'resource', group, name: resource, value: 0 }),
   );
-  const items = groupedBy(
+  const items = Map.groupBy(
     [...runs.flat(), ...unused],
     (each) => `${each.kind} ${each.group} ${rowOf(each.name)}`,
   );

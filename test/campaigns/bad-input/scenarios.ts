@@ -54,10 +54,7 @@ const donated = donors.flatMap(({ slots }) => slots);
 const namesIn = (slots: readonly Slot[], section: string) =>
   slots.filter(({ path, key }) => path === `${section}.${key}`).map(({ key }) => key);
 const wordsOf = (names: readonly string[]) =>
-  new RegExp(
-    `(?<![\\w-])(${names.map((name) => name.replace(/\W/g, '\\$&')).join('|')})(?![\\w/-]*[a-z])`,
-    'g',
-  );
+  new RegExp(`(?<![\\w-])(${names.map(RegExp.escape).join('|')})(?![\\w/-]*[a-z])`, 'g');
 
 /** Refers to another group, which makes self-references, cycles and calls to models that cannot answer them. */
 const otherGroup: Change = (slots, dice) => {

@@ -15,7 +15,7 @@ import type { Verdict } from '../../../src/analysis/verdict.js';
 import { createEvaluator } from '../../../src/experiment/evaluate/evaluator.js';
 import type { FinishedRun } from '../../../src/experiment/run/job.js';
 import { runOne } from '../../../src/experiment/run-one.js';
-import { groupedBy, put } from '../../../src/kernel/collect.js';
+import { put } from '../../../src/kernel/collect.js';
 import { createStreams } from '../../../src/kernel/random.js';
 import { MILLISECOND } from '../../../src/kernel/time.js';
 import { boundedBy } from '../../../src/scenario/expectations/bounded.js';
@@ -125,7 +125,7 @@ function trialsOf(system: System): readonly Trial[] {
       ...each,
     })),
   );
-  for (const [subject, own] of groupedBy(trials, (trial) => trial.subject)) print(subject, own);
+  for (const [subject, own] of Map.groupBy(trials, (trial) => trial.subject)) print(subject, own);
   return trials;
 }
 

@@ -4,7 +4,6 @@
  */
 import { createRequire } from 'node:module';
 import { expect, test } from 'vitest';
-import { groupedBy } from '../../../src/kernel/collect.js';
 import { otlpJson } from '../../../src/sim/spans/otlp.js';
 import { traceEventsJson } from '../../../src/sim/spans/trace-events.js';
 import { followed, service } from './followed.js';
@@ -74,7 +73,7 @@ test('slices of one thread nest, although those of one operation do not', () => 
   expect(slices).toHaveLength(rows.length);
   expect(slices[0]!.dur).toBeCloseTo(1000 * rows[0]!.duration_ms);
   const cross = (key: 'pid' | 'tid') =>
-    [...groupedBy(slices, (slice) => slice[key]).values()].some((own) =>
+    [...Map.groupBy(slices, (slice) => slice[key]).values()].some((own) =>
       own.some((a) => own.some((b) => a.ts < b.ts && b.ts < a.end && a.end < b.end)),
     );
   expect([cross('tid'), cross('pid')]).toEqual([false, true]);

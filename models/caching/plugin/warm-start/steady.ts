@@ -1,6 +1,6 @@
 /** Computes the steady state of every cache node: the load on each key, and the characteristic time of the node. */
 import { exp, log } from '../../../../src/model/index.js';
-import { groupedBy, put, sumOf } from '../../../../src/plugin.js';
+import { put, sumOf } from '../../../../src/plugin.js';
 import { entriesMax, policyOf } from '../../../kit/cache.js';
 import {
   type KeyLoad,
@@ -90,7 +90,7 @@ export function steadyStates(usages: readonly Usage[], flows: readonly Flow[]): 
   }
 
   function loadsOf(uses: readonly Use[], node: number): KeyLoad[] {
-    const sources = [...groupedBy(uses, ({ behind }) => behind.join()).values()];
+    const sources = [...Map.groupBy(uses, ({ behind }) => behind.join()).values()];
     return ends.map((_, band) => ({
       lookups: sources.flatMap((own) => streamsOf(own, node, band)),
       deletes: sumOf(uses, ({ flow, deletes }) => keyRates[flow]![band]! * deletes[node]!),
@@ -99,7 +99,7 @@ export function steadyStates(usages: readonly Usage[], flows: readonly Flow[]): 
   }
 
   for (const usage of usages) {
-    const spaces = [...groupedBy(usage.uses, ({ space }) => space)].filter(([space]) =>
+    const spaces = [...Map.groupBy(usage.uses, ({ space }) => space)].filter(([space]) =>
       usage.samples.has(space),
     );
     const alike = new Map<string, Steady>();

@@ -1,5 +1,5 @@
 /** Summarises pilot runs: how often each flow looks up, deletes and overwrites a key at each node of each cache. */
-import { groupedBy, type NodeGroup, type Pilot, type Scenario, sumOf } from '../../../../src/plugin.js';
+import { type NodeGroup, type Pilot, type Scenario, sumOf } from '../../../../src/plugin.js';
 import { hasPlainRatio } from '../../plain-ratio.js';
 import type { Behaviour, Sample } from '../../start.js';
 import { type Flow, operationsFor } from './load.js';
@@ -164,7 +164,7 @@ function isCertain(probed: Probed, { name, count }: NodeGroup): boolean {
 
 const byFlow = ({ visits, sent }: Probed, group: string) =>
   [...(visits.get(group) ?? [])].flatMap(([space, keys]) =>
-    [...groupedBy([...keys], ([key]) => flowOfKey(key))]
+    [...Map.groupBy([...keys], ([key]) => flowOfKey(key))]
       .filter(([flow]) => flow in sent)
       .map(([flow, own]) => ({ flow, space, visits: own.map(([, visit]) => visit) })),
   );

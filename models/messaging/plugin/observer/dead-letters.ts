@@ -3,14 +3,14 @@
  */
 
 import { fateOf, type MessageHistory, type Onward } from '../../../../src/analysis/toolkit.js';
-import { greatest, groupedBy } from '../../../../src/plugin.js';
+import { greatest } from '../../../../src/plugin.js';
 import type { Flow } from '../history-types.js';
 
 /** Sets `onward` on each dead letter that a later queue lost, dropped or sent round a cycle. */
 export function followDeadLetters<F extends Flow>(flows: readonly F[]): readonly F[] {
   const moves = new Set(flows.flatMap(({ messages }) => messages.flatMap(({ moves = [] }) => moves)));
   if (moves.size === 0) return flows;
-  const arrivals = groupedBy(
+  const arrivals = Map.groupBy(
     flows.flatMap(({ messages, down }) =>
       messages.flatMap((message) =>
         message.publishes.filter((each) => moves.has(each)).map((move) => ({ move, message, down })),

@@ -3,7 +3,7 @@
  */
 
 import { firstOk, type MessageHistory, type Transfer } from '../../../../src/analysis/toolkit.js';
-import { groupedBy, type ObservedGroup, type ObservedRun } from '../../../../src/plugin.js';
+import type { ObservedGroup, ObservedRun } from '../../../../src/plugin.js';
 import { type Broker, brokerTrait, type Pulled, pullerTrait } from '../../contract.js';
 import type { Flow, Packed } from '../history-types.js';
 import { followDeadLetters } from './dead-letters.js';
@@ -189,8 +189,8 @@ function fromSource(
   );
   const elsewhere = others.flatMap(({ messages }) => messages.filter(({ held }) => held));
   const underWay = new Set([...inProgress, ...elsewhere].map(({ origin }) => origin));
-  const caused = groupedBy(flow.messages, ({ origin }) => origin);
-  const messages = [...groupedBy(writes, ({ origin }) => origin)].flatMap(([origin, own]) => {
+  const caused = Map.groupBy(flow.messages, ({ origin }) => origin);
+  const messages = [...Map.groupBy(writes, ({ origin }) => origin)].flatMap(([origin, own]) => {
     const { key, value } = own[0]!;
     const publishes = own.flatMap((each) => each.publishes);
     return (caused.get(origin) ?? [NEVER_SENT]).map(

@@ -4,7 +4,6 @@
  * If the initial state is unknown, it is inferred from values that were read before any write of them began. This
  * yields one value for each register, and the leading elements of each list.
  */
-import { groupedBy } from '../../../kernel/collect.js';
 import type { Json, Operation } from '../../history/history.js';
 import { isList, jsonKey } from '../objects/value.js';
 import { seenBy, writtenBy } from '../sessions/history.js';
@@ -27,7 +26,7 @@ function eachKey(
   valuesOf: (own: readonly Operation[]) => readonly Json[],
   isOfLists: boolean,
 ): readonly Operation[] {
-  const byKey = groupedBy(operations, ({ key }) => jsonKey(key ?? null));
+  const byKey = Map.groupBy(operations, ({ key }) => jsonKey(key ?? null));
   const before = [...byKey.values()].flatMap((own) =>
     valuesOf(own).map((value) => ({ value, key: own[0]!.key })),
   );

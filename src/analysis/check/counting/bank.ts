@@ -3,7 +3,7 @@
  * that mix the states before and after a transfer (read skew), and lost transfers. As in Jepsen, each read is checked
  * in turn for unknown accounts, missing balances, a wrong total, and negative balances unless allowed.
  */
-import { byStart, groupedBy, sumOf } from '../../../kernel/collect.js';
+import { byStart, sumOf } from '../../../kernel/collect.js';
 import { formatCount } from '../../format.js';
 import { type Json, type Operation, processName } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
@@ -34,7 +34,7 @@ export const bank: CountingChecker = {
       .sort((a, b) => a.end - b.end);
     const expected = expectedOf(reads, options);
     const errors = reads.flatMap((read) => errorOf(read, expected, options.negativeBalances ?? false) ?? []);
-    const groups = [...groupedBy(errors, ({ type }) => type).values()];
+    const groups = [...Map.groupBy(errors, ({ type }) => type).values()];
     const isTotalUnknown = errors.length === 0 && expected.guessed;
     return {
       verdict: errors.length > 0 ? 'fail' : isTotalUnknown || reads.length === 0 ? 'inconclusive' : 'pass',

@@ -2,7 +2,6 @@
  * Runs the delivery checkers on a history of `enqueue`, `dequeue` and `drain` operations. A value identifies a message.
  * Optional fields and operations are described in `docs/how-to/message-delivery.md`.
  */
-import { groupedBy } from '../../../kernel/collect.js';
 import { formatCount } from '../../format.js';
 import type { DeliveryName } from '../../history/counting-names.js';
 import { fateOf, firstOk, type MessageHistory, type Transfer } from '../../history/deliveries.js';
@@ -64,10 +63,10 @@ function messagesOf(
   options: CountingOptions,
 ): Map<MessageHistory, Operation[]> {
   const keyOf = ({ key = null }: Operation) => jsonKey(key);
-  const emptied = new Map(Array.from(groupedBy(operations, keyOf), ([key, own]) => [key, emptiedAt(own)]));
+  const emptied = new Map(Array.from(Map.groupBy(operations, keyOf), ([key, own]) => [key, emptiedAt(own)]));
   const mentions = operations.flatMap((by) => valuesOf(by).map((value) => ({ by, value })));
   return new Map(
-    Array.from(groupedBy(mentions, ({ by, value }) => jsonKey([by.key ?? null, value])).values(), (own) => {
+    Array.from(Map.groupBy(mentions, ({ by, value }) => jsonKey([by.key ?? null, value])).values(), (own) => {
       const all = own.map(({ by }) => by);
       const puts = all.filter(({ f }) => f === 'enqueue');
       // A consumer may begin to wait long before it gets a message.

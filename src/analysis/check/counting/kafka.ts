@@ -4,7 +4,7 @@
  * The verdict differs from Jepsen's in two cases. Acknowledged messages beyond the last polled offset make it
  * inconclusive, not failed. A subscription excuses only the skips and rewinds of the process that subscribed.
  */
-import { groupedBy, put } from '../../../kernel/collect.js';
+import { put } from '../../../kernel/collect.js';
 import { formatCount } from '../../format.js';
 import type { Explanation } from '../evaluation.js';
 import { jsonKey, showJson } from '../objects/value.js';
@@ -82,7 +82,7 @@ export const kafka: CountingChecker = {
 type Cases = readonly [AnomalyName, readonly Anomaly[]];
 
 function byName(anomalies: readonly Anomaly[]): Cases[] {
-  const groups = groupedBy(anomalies, ({ name }) => name);
+  const groups = Map.groupBy(anomalies, ({ name }) => name);
   return (Object.keys(TITLES) as AnomalyName[])
     .filter((name) => groups.has(name))
     .map((name) => [name, groups.get(name)!]);

@@ -2,7 +2,6 @@
  * `in-order`: if message A was confirmed before message B with the same key was published, A must be acknowledged first.
  * Concurrent publishes have no order. Only the first acknowledgement counts. Other checkers find duplicates and losses.
  */
-import { groupedBy } from '../../../kernel/collect.js';
 import { firstOk, type MessageHistory, type Transfer } from '../../history/deliveries.js';
 import { jsonKey } from '../objects/value.js';
 import { type DeliveryChecker, messageName, outcomeOf, type Setting, type Violation } from './checker.js';
@@ -24,7 +23,7 @@ export const inOrder: DeliveryChecker = {
     const all = messages.flatMap((message) => doneOf(message, setting));
     const violations: Violation[] = [];
     let checked = 0;
-    for (const own of groupedBy(all, ({ message }) => jsonKey(message.key ?? null)).values()) {
+    for (const own of Map.groupBy(all, ({ message }) => jsonKey(message.key ?? null)).values()) {
       const later = own.toSorted((a, b) => a.published - b.published);
       // Scan the confirmations backwards in time. Of the messages published after the current confirmation, `fastest`
       // was acknowledged first.

@@ -1,7 +1,6 @@
 /** The result rows of costs: the total, each group, and the items of a group that has several prices. */
 import { type CostRecord, costName, costUnit, WHOLE_SYSTEM } from '../../../analysis/cost.js';
 import type { Row } from '../../../analysis/results/result.js';
-import { groupedBy } from '../../../kernel/collect.js';
 import { costsIn, estimateCost } from '../../../scenario/expectations/cost.js';
 import { currencyIn } from '../../../scenario/price.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -18,7 +17,7 @@ export function costRows({ nodes }: Scenario, runs: readonly Pick<RunSummary, 'c
     const metric = item === undefined ? costName(of) : `${costName(of)} of ${item}`;
     return { metric, of, operation: 'all', value, unit, ...ends, runs: bills.length };
   };
-  const groups = [...groupedBy(bills[0]!, ({ group }) => group)].flatMap(([group, items]) => [
+  const groups = [...Map.groupBy(bills[0]!, ({ group }) => group)].flatMap(([group, items]) => [
     row(group),
     ...(items.length > 1 ? items.map(({ item }) => row(group, item)) : []),
   ]);

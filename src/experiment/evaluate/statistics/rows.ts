@@ -10,7 +10,7 @@ import { BUSIEST, ENDINGS, QUEUE_FULL, statsOf } from '../../../analysis/metrics
 import type { MetricResult, Row } from '../../../analysis/results/result.js';
 import { isRowOf } from '../../../analysis/results/subject.js';
 import { mean, meanInterval } from '../../../analysis/stats/interval.js';
-import { groupedBy, sumOf } from '../../../kernel/collect.js';
+import { sumOf } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { keyClassesOf } from '../../../sim/workload/key-classes.js';
 import type { RunSummary } from '../../run/summary.js';
@@ -106,7 +106,7 @@ function customers({ metrics }: RunSummary): readonly Count[] {
 }
 
 function counters({ counters: list }: RunSummary): readonly Count[] {
-  const sums = groupedBy(list, ({ node, name }) => JSON.stringify([groupOf(node), name]));
+  const sums = Map.groupBy(list, ({ node, name }) => JSON.stringify([groupOf(node), name]));
   return [...sums.values()].map((alike): Count => {
     const { node, name: metric } = alike[0]!;
     return { metric, of: groupOf(node), operation: ALL, value: sumOf(alike, ({ value }) => value) };

@@ -1,5 +1,4 @@
 /** The changes of state that the sentence about a step lists. */
-import { groupedBy } from '../../../kernel/collect.js';
 import type { Change } from '../../../sim/journal/step.js';
 import type { NodeNames } from '../../run/node-names.js';
 import { shapeOf } from './leaves.js';
@@ -13,7 +12,7 @@ export function changesText(all: readonly Change[], names: NodeNames): string {
   const changes = withRanges(all);
   const isImportant = ({ before, after }: Change) => Number(names.isImportant?.([before, after]) ?? false);
   const kept = new Set<Change>();
-  for (const alike of groupedBy(changes, ({ path }) => shapeOf(path)).values()) {
+  for (const alike of Map.groupBy(changes, ({ path }) => shapeOf(path)).values()) {
     let length = 0;
     for (const change of alike.toSorted((a, b) => isImportant(b) - isImportant(a))) {
       if (length >= ENTRIES_LENGTH_MAX) break;

@@ -2,7 +2,6 @@
 
 import { formatDuration } from '../../../analysis/format.js';
 import type { ChainStep } from '../../../analysis/results/chain.js';
-import { groupedBy } from '../../../kernel/collect.js';
 import { listed } from '../../../kernel/text.js';
 import type { Reply, Request } from '../../../model/message.js';
 import { type Flight, isLost, messageOf } from '../../../sim/journal/step.js';
@@ -25,7 +24,7 @@ export function describe(fold: Fold, line: number, scene: Scene): ChainStep {
   const first = fold[0]!;
   const nameOf = ({ node, event, sent }: Merged) =>
     nameIn(scene, node, 'flight' in event ? event.flight : sent[0]);
-  const firsts = [...groupedBy(fold, ({ node }) => node).values()].map(([step]) => step!);
+  const firsts = [...Map.groupBy(fold, ({ node }) => node).values()].map(([step]) => step!);
   const names = [...new Set(firsts.toSorted((a, b) => a.node - b.node).map(nameOf))];
   const isPlural = names.length > 1;
   const event = (isBrief: boolean) => `${listed(names)} ${eventText(first, scene, { isBrief, isPlural })}`;
@@ -46,7 +45,7 @@ export function describe(fold: Fold, line: number, scene: Scene): ChainStep {
   const onset = isWitness && witnesses.condition ? `; ${witnesses.condition} is false from here on` : '';
   const message = messageOf(first);
   const content = message && message.kind !== 'request' ? contentText(message, own) : '';
-  const lost = groupedBy(sent.filter(isLost), ({ from, to }) => `${from} ${to}`);
+  const lost = Map.groupBy(sent.filter(isLost), ({ from, to }) => `${from} ${to}`);
   return {
     time_s: first.at / 1e9,
     nodes: names,
@@ -166,7 +165,7 @@ function circumstances({ event, node, at }: Merged, line: number, scene: Scene):
     ({ to, from, sentAt }) =>
       to === node && from !== node && sentAt < at && nodes[from]!.group.model !== undefined,
   );
-  const missed = [...groupedBy(incoming, ({ from }) => from)].flatMap(([from, all]) => {
+  const missed = [...Map.groupBy(incoming, ({ from }) => from)].flatMap(([from, all]) => {
     const count = all.length - 1 - all.findLastIndex(({ handledAt = Infinity }) => handledAt <= at);
     return count > 1 ? `the last ${count} messages from ${nodes[from]!.name}` : [];
   });

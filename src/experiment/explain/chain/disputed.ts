@@ -1,6 +1,5 @@
 /** Finds the values of a violation in states and messages. Small numbers occur everywhere, so their fields must fit too. */
 
-import { groupedBy } from '../../../kernel/collect.js';
 import type { Change } from '../../../sim/journal/step.js';
 import { messageOf } from '../../../sim/journal/step.js';
 import type { Subject } from '../../run/job.js';
@@ -94,6 +93,6 @@ export function originsIn(
       ),
     );
   return [
-    ...new Set(Array.from(groupedBy(stores, ({ place }) => place).values(), ([first]) => first!.step)),
+    ...new Set(Array.from(Map.groupBy(stores, ({ place }) => place).values(), ([first]) => first!.step)),
   ].slice(0, ORIGINS_MAX);
 }

@@ -1,5 +1,4 @@
 /** Protocol-independent facts about steps: which of them only keep time, and which messages were delayed. */
-import { groupedBy } from '../../../kernel/collect.js';
 import { type Flight, messageOf } from '../../../sim/journal/step.js';
 import type { Nodes } from '../../run/node-names.js';
 import { isClock, isCount, shapeOf } from './leaves.js';
@@ -21,7 +20,9 @@ const ROUTINE = { count: 6, share: 0.4 };
 export function factsOf(steps: readonly Merged[], nodes: Nodes): Facts {
   const kindOf = (step: Merged) =>
     `${nodes[step.node]!.name.split('/')[0]} ${messageOf(step)?.kind ?? step.event.kind}`;
-  const routine = new Map([...groupedBy(steps, kindOf)].map(([kind, alike]) => [kind, routineFields(alike)]));
+  const routine = new Map(
+    [...Map.groupBy(steps, kindOf)].map(([kind, alike]) => [kind, routineFields(alike)]),
+  );
   const quiet = new Set<Merged>();
   const idle = new Set<Merged>();
   for (const step of steps) {
@@ -59,6 +60,6 @@ function routineFields(alike: readonly Merged[]): ReadonlySet<string> {
     .flatMap(({ changes }) => [...new Set(changes.map(({ path }) => shapeOf(path)))]);
   const least = Math.max(ROUTINE.count, ROUTINE.share * periodic.length);
   return new Set(
-    [...groupedBy(shapes, (shape) => shape)].flatMap(([shape, all]) => (all.length >= least ? shape : [])),
+    [...Map.groupBy(shapes, (shape) => shape)].flatMap(([shape, all]) => (all.length >= least ? shape : [])),
   );
 }

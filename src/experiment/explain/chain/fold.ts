@@ -1,5 +1,4 @@
 /** Folds the steps that repeat an earlier step into its line. */
-import { groupedBy } from '../../../kernel/collect.js';
 import type { NodeId, Request } from '../../../model/message.js';
 import { isLost, messageOf } from '../../../sim/journal/step.js';
 import { type Facts, isLate } from './facts.js';
@@ -63,7 +62,7 @@ function operationsOf(steps: readonly Merged[]): ReadonlyMap<Merged, number | un
 /** Equal idle steps have equal keys. A field is a running number if it changes in most steps of a form, as a sequence number does. */
 function idleKeys(steps: readonly Merged[], facts: Facts): ReadonlyMap<Merged, string> {
   const keys = new Map<Merged, string>();
-  const byForm = groupedBy(
+  const byForm = Map.groupBy(
     steps,
     (step) => `${step.node} ${step.source?.node ?? step.node} ${formOf(step, facts)}`,
   );

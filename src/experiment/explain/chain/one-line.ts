@@ -1,7 +1,6 @@
 /** Fits a step on one line. If the room is short, the least important of its fields, changes and messages give way. */
 
 import { STEP_LENGTH_MAX } from '../../../analysis/results/chain.js';
-import { groupedBy } from '../../../kernel/collect.js';
 import type { Message, NodeId } from '../../../model/message.js';
 import type { Change, Flight } from '../../../sim/journal/step.js';
 import { isLost, messageOf } from '../../../sim/journal/step.js';
@@ -146,7 +145,7 @@ function fieldsOf(step: Merged, changes: readonly Change[], scene: Scene): Piece
 function sendsOf(sent: readonly Flight[], scene: Scene): Choice[] {
   const remote = sent.filter(({ from, to, isDuplicate }) => from !== to && !isDuplicate);
   return Array.from(
-    groupedBy(remote, ({ message }) => message.kind),
+    Map.groupBy(remote, ({ message }) => message.kind),
     ([kind, flights]) => {
       const { message, from } = flights[0]!;
       const names = nodeNames(scene, from);
@@ -160,7 +159,7 @@ function sendsOf(sent: readonly Flight[], scene: Scene): Choice[] {
               : '';
       const receivers = (some: readonly Flight[]) =>
         [...new Set(some.map((each) => nameIn(scene, each.to, each)))].join(', ');
-      const fates = [...groupedBy(flights, fateOf)].flatMap(([fate, some]) =>
+      const fates = [...Map.groupBy(flights, fateOf)].flatMap(([fate, some]) =>
         fate === '' ? [] : some.length === flights.length ? fate : `${fate} for ${receivers(some)}`,
       );
       const note = fates.length === 0 ? '' : ` (${fates.join(', ')})`;

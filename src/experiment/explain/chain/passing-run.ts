@@ -6,7 +6,7 @@
  */
 import { formatStepTime } from '../../../analysis/format.js';
 import type { RunRecord } from '../../../analysis/run-record.js';
-import { greatest, groupedBy } from '../../../kernel/collect.js';
+import { greatest } from '../../../kernel/collect.js';
 import { type Instant, MILLISECOND } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { withoutFaults } from '../../../sim/faults/schedule.js';
@@ -61,7 +61,7 @@ function differenceText(...[failing, passing]: Outcomes): string {
 }
 
 function firstDifferences(entries: readonly Entry[], passing: readonly Action[]) {
-  const byEvent = groupedBy(passing, ({ event }) => comparable(event));
+  const byEvent = Map.groupBy(passing, ({ event }) => comparable(event));
   const matched = new Set<Action | undefined>();
   const found: { readonly entry: Entry; readonly outcomes?: Outcomes }[] = [];
   for (const entry of entries)

@@ -2,7 +2,6 @@
 
 import type { Operation } from '../../../analysis/history/history.js';
 import type { ChainStep } from '../../../analysis/results/chain.js';
-import { groupedBy } from '../../../kernel/collect.js';
 import type { Subject } from '../../run/job.js';
 import type { Nodes } from '../../run/node-names.js';
 import type { Line } from './model-log.js';
@@ -14,7 +13,7 @@ type Transaction = readonly SqlLine[];
 export const isSql = (line: Line): line is SqlLine => line.sql !== undefined;
 
 export const transactionsIn = (lines: readonly Line[]): Transaction[] => [
-  ...groupedBy(
+  ...Map.groupBy(
     lines.filter(isSql),
     ({ node, sql }) => `${node} ${sql.connection} ${sql.transaction}`,
   ).values(),

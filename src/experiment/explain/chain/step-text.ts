@@ -1,5 +1,4 @@
 /** The parts of the sentence that describes a step, shared by causal chains and logs. */
-import { groupedBy } from '../../../kernel/collect.js';
 import { listed } from '../../../kernel/text.js';
 import { type Flight, isLost, messageOf, type Step } from '../../../sim/journal/step.js';
 import type { Fate } from '../../../sim/world/network.js';
@@ -70,7 +69,7 @@ export function sentTexts(
     isLost(flight) || flight.fate === 'held' ? fateText(flight) : '',
 ): string[] {
   const remote = sent.filter((each) => !each.isDuplicate && (each.from !== each.to || noteOf(each) !== ''));
-  const groups = groupedBy(remote, (each) =>
+  const groups = Map.groupBy(remote, (each) =>
     isDetailed(each) ? flightText(each, naming) : each.message.kind,
   );
   return [...groups].map(([what, flights]) => {

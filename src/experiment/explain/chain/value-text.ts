@@ -2,7 +2,6 @@
 
 import { formatInstant } from '../../../analysis/format.js';
 import { STEP_LENGTH_MAX } from '../../../analysis/results/chain.js';
-import { groupedBy } from '../../../kernel/collect.js';
 import type { Message, Reply, RequestSpec } from '../../../model/message.js';
 import { isObject, Omitted } from '../../../sim/journal/mirror.js';
 import type { Change, PathPart } from '../../../sim/journal/step.js';
@@ -123,7 +122,7 @@ const shortened = (text: string) => (text.length <= TEXT_MAX ? text : `${text.sl
 export function changeTexts(changes: readonly Change[], names: NodeNames): string[] {
   const parentOf = ({ path }: Change, i: number) =>
     path.length > 1 && typeof path.at(-1) === 'string' ? pathText(path.slice(0, -1), names) : i;
-  const groups = groupedBy(changes.entries(), ([i, change]) => parentOf(change, i));
+  const groups = Map.groupBy(changes.entries(), ([i, change]) => parentOf(change, i));
   return [...groups].map(([parent, own]) => {
     const texts = own.map(([, change]) => changeText(change, own.length > 1 ? -1 : 0, names));
     return own.length > 1 ? `${parent} {${texts.join(', ')}}` : texts[0]!;

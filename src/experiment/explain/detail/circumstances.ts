@@ -3,7 +3,7 @@
 import { formatDuration, formatInstant } from '../../../analysis/format.js';
 import { IN_CHARGE } from '../../../analysis/results/roles.js';
 import type { FaultRecord, GcPause, RunRecord, SeriesPoint } from '../../../analysis/run-record.js';
-import { greatest, groupedBy } from '../../../kernel/collect.js';
+import { greatest } from '../../../kernel/collect.js';
 import { firstFew, listed } from '../../../kernel/text.js';
 import type { Instant } from '../../../kernel/time.js';
 import { aftermath, briefText } from './lasting-effects.js';
@@ -31,7 +31,7 @@ export function circumstances(
     initial.some((first) => first.series === point.series && first.value === point.value);
   const states = own.filter((point) => hasRole || !isAsAtStart(point)).map(stateText);
   // Ignore the role of a node that is alone in its group.
-  const groups = groupedBy(new Set(series.map((point) => point.node)), groupOf);
+  const groups = Map.groupBy(new Set(series.map((point) => point.node)), groupOf);
   const roles = held.filter((point) => groups.get(groupOf(point.node))!.length > 1);
   const leaders = roles.filter(({ value }) => IN_CHARGE.includes(String(value)));
   const sentences = [

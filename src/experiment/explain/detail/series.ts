@@ -8,7 +8,6 @@
 import type { RunDetail } from '../../../analysis/results/result.js';
 import { IN_CHARGE } from '../../../analysis/results/roles.js';
 import type { RunRecord, SeriesPoint } from '../../../analysis/run-record.js';
-import { groupedBy } from '../../../kernel/collect.js';
 
 /** The maximum number of points per series. The shortest intervals of a longer series are dropped. */
 const SERIES_POINTS_MAX = 2000;
@@ -24,14 +23,14 @@ export function seriesRows(record: Record): Series {
   const { series, endedAt } = record;
   const nodes = [...new Set(series.map(({ node }) => node))];
   const kept = new Set(mostInformative(nodes, record));
-  const all = [...groupedBy(series, (point) => JSON.stringify([point.node, point.series])).values()];
+  const all = [...Map.groupBy(series, (point) => JSON.stringify([point.node, point.series])).values()];
   const rows = all.flatMap((points) => {
     if (!kept.has(points[0]!.node)) return [];
     const brief = points.length > SERIES_POINTS_MAX ? endedAt / SERIES_POINTS_MAX : 0;
     return intervalsOf(points, brief, endedAt);
   });
   const changed = all.flatMap((points) => intervalsOf(points, 0, endedAt).slice(1));
-  const changes = [...groupedBy(changed, (row) => row.series).values()].map((own) => ({
+  const changes = [...Map.groupBy(changed, (row) => row.series).values()].map((own) => ({
     count: own.length,
     first: own.reduce((a, b) => (b.from_s < a.from_s ? b : a)),
   }));

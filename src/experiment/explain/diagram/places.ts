@@ -1,6 +1,6 @@
 /** Collects the places of the groups in the system diagram, and the links of groups that serve no requests. */
 import type { Diagram, DiagramFault, DiagramGroup } from '../../../analysis/results/diagram.js';
-import { groupedBy, sumOf } from '../../../kernel/collect.js';
+import { sumOf } from '../../../kernel/collect.js';
 import { hostsNodes } from '../../../model/control-plane.js';
 import type { AnyModel } from '../../../model/model.js';
 import { nameService } from '../../../model/places.js';
@@ -30,7 +30,7 @@ export function placesOf(
   const shown = count || sumOf(regions, ({ zones }) => Math.max(1, zones.length));
   const last = numbers.flat().reduce((most, each) => Math.max(most, each), shown);
   const all = placesOfNodes(placement, regions, last);
-  const places = [...groupedBy(all.slice(0, shown), (place) => place)].map(([place, { length }]) => {
+  const places = [...Map.groupBy(all.slice(0, shown), (place) => place)].map(([place, { length }]) => {
     const region = regions.find((each) => each.name === place || each.zones.includes(place))!.name;
     const hitsAll = (i: number) => {
       const hit = numbers[i]!.filter((each) => all[each - 1] === place).length;

@@ -1,7 +1,6 @@
 /** Lists everything that a search may change in a scenario, from what parameters and families declare. */
 
 import type { Factor } from '../../../analysis/results/advice.js';
-import { groupedBy } from '../../../kernel/collect.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
 import { durationNotation } from '../../../language/quantity-format.js';
 import { groupsOf } from '../../../language/selectors/selector.js';
@@ -54,7 +53,7 @@ export function candidatesOf(design: Editable): readonly Candidate[] {
     ]),
     ...ofPolicies(scenario, models, stated),
     ...Array.from(
-      groupedBy(proposed, (each) => (each.factor === undefined ? each : each.subject)).values(),
+      Map.groupBy(proposed, (each) => (each.factor === undefined ? each : each.subject)).values(),
       ofProposals,
     ),
     ...ofLinks(scenario, stated),

@@ -5,7 +5,7 @@
  * shrinking tries several, as DEMi does (Scott et al., "Minimizing Faulty Executions of Distributed Systems", 2016).
  */
 
-import { groupedBy, put } from '../../../kernel/collect.js';
+import { put } from '../../../kernel/collect.js';
 import type { Instant } from '../../../kernel/time.js';
 import type { Message } from '../../../model/message.js';
 import { messageName } from '../../../sim/faults/message-names.js';
@@ -29,7 +29,7 @@ export function matcher(
   messages: readonly Sent[],
   matching: Matching,
 ): (channel: string, message: Message, at: Instant, operation: Sent['operation']) => Sent | undefined {
-  const channels = groupedBy(messages, ({ channel }) => channel);
+  const channels = Map.groupBy(messages, ({ channel }) => channel);
   const altered = new Set(
     messages.flatMap((sent) => ((sent.until ?? sent.copyUntil) === undefined ? [] : sent.channel)),
   );
@@ -42,10 +42,10 @@ export function matcher(
       put(
         byContent,
         channel,
-        groupedBy(channels.get(channel)!, (sent) => contentOf(sent.message)),
+        Map.groupBy(channels.get(channel)!, (sent) => contentOf(sent.message)),
       )
     ).get(contentOf(message));
-  const byOperation = groupedBy(matching === 'operation' ? messages : [], ({ operation }) => operation);
+  const byOperation = Map.groupBy(matching === 'operation' ? messages : [], ({ operation }) => operation);
   return (channel, message, at, operation) => {
     if (!altered.has(channel)) return undefined;
     const own = operation && byOperation.get(operation);

@@ -1,6 +1,5 @@
 /** Shrinks the fates of messages: removes losses, delays and duplicates, or replaces several by one partition. */
 
-import { groupedBy } from '../../../kernel/collect.js';
 import type { Instant } from '../../../kernel/time.js';
 import { type Partition, printPartition } from '../../../language/selectors/partition.js';
 import type { Selector } from '../../../language/selectors/selector.js';
@@ -32,7 +31,7 @@ export function fewerFates(search: Search): void {
     search.smaller(changed(search.best, chunk, { copyUntil: undefined })),
   );
   for (const keyOf of [({ message }: Sent) => messageName(message), ({ from, to }: Sent) => `${from} ${to}`])
-    for (const key of groupedBy(alteredIn(search.best), keyOf).keys()) {
+    for (const key of Map.groupBy(alteredIn(search.best), keyOf).keys()) {
       const alike = alteredIn(search.best).filter((sent) => keyOf(sent) === key);
       if (alike.length > 1) search.smaller(passing(search.best, alike));
     }

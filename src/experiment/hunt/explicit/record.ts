@@ -1,7 +1,6 @@
 /** Records a failing run, and describes it without the randomness of its network and clients. */
 
 import type { FaultRecord, Isolation } from '../../../analysis/run-record.js';
-import { groupedBy } from '../../../kernel/collect.js';
 import { roundedDown, roundedUp } from '../../../kernel/samples.js';
 import type { Duration, Instant } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -151,7 +150,7 @@ function shortestLatency(traced: readonly TracedMessage[]): Duration {
 
 function isInOrder(traced: readonly TracedMessage[]): boolean {
   const arrived = traced.filter((each) => arrivalOf(each) !== undefined);
-  return [...groupedBy(arrived, ({ from, to }) => `${from} ${to}`).values()].every((link) =>
+  return [...Map.groupBy(arrived, ({ from, to }) => `${from} ${to}`).values()].every((link) =>
     link.every((each, i) => i === 0 || arrivalOf(each)! >= arrivalOf(link[i - 1]!)!),
   );
 }
@@ -162,7 +161,7 @@ function fatesOf(
   latency: Duration,
   end: Instant,
 ): readonly Sent[] {
-  const copies = groupedBy(traced, ({ message }) => message);
+  const copies = Map.groupBy(traced, ({ message }) => message);
   return traced.flatMap((each) => {
     const { from, to, message, sentAt: at } = each;
     const same = copies.get(message)!.filter((other) => other.to === to && other.sentAt === at);

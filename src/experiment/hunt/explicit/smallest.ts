@@ -1,6 +1,5 @@
 /** Searches for the smallest steered case that fails. */
 
-import { groupedBy } from '../../../kernel/collect.js';
 import { type Duration, type Instant, MILLISECOND } from '../../../kernel/time.js';
 import { OperationKinds } from '../../../model/operations.js';
 import type { ClientGroup, ScheduledOperation } from '../../../sim/workload/client-group.js';
@@ -181,7 +180,7 @@ function fewerOperations(search: Search): void {
     return rest !== undefined && search.smaller(rest);
   };
   const all = operationsOf(search.best);
-  const byKey = groupedBy(all.toReversed(), ({ key }) => JSON.stringify(key));
+  const byKey = Map.groupBy(all.toReversed(), ({ key }) => JSON.stringify(key));
   if (byKey.size > 1) [...byKey.values()].some((kept) => remove(all.filter((each) => !kept.includes(each))));
   removeChunks(search, () => operationsOf(search.best), remove);
   // Two operations may matter only because they advance two counters, such as ballots, by the same amount.
@@ -235,7 +234,7 @@ function singleReset({ best, smaller }: Search): void {
   const resets = best.messages.filter(
     ({ message, until, operation }) => message === WRITE && until === LOST && operation,
   );
-  const byLink = groupedBy(resets, ({ from, to }) => `${groupOf(from)} ${groupOf(to)}`);
+  const byLink = Map.groupBy(resets, ({ from, to }) => `${groupOf(from)} ${groupOf(to)}`);
   for (const [reset] of [...byLink.values()].sort((a, b) => b.length - a.length)) {
     const alone = without(best, new Set(operationsOf(best).filter((each) => each !== reset!.operation)));
     for (let count = 0; alone !== undefined && count <= WRITES_MAX; count++) {
@@ -291,7 +290,7 @@ function laterAttempts(search: Search): void {
 /** Removes the receivers of attempts that are no longer made. */
 function fewerReceivers(search: Search): void {
   const { best } = search;
-  const own = groupedBy(best.messages, ({ operation }) => operation);
+  const own = Map.groupBy(best.messages, ({ operation }) => operation);
   const attempts = (operation: ScheduledOperation) =>
     Math.max(1, ...(own.get(operation) ?? []).map(({ attempt }) => attempt!));
   if (operationsOf(best).every((each) => each.to.length <= attempts(each))) return;

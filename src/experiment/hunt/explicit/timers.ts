@@ -5,7 +5,7 @@
  * all later timeouts. No scenario can express pins, so shrinking must find a seed that makes them unnecessary.
  */
 
-import { groupedBy, put } from '../../../kernel/collect.js';
+import { put } from '../../../kernel/collect.js';
 import type { Duration, Instant } from '../../../kernel/time.js';
 import type { World } from '../../../sim/world/world.js';
 
@@ -36,7 +36,7 @@ const DISTINCT_MIN = 0.9;
 /** Returns the pins that repeat a run, or `undefined` if it has no random timers. */
 export function pinsOf(armed: readonly Armed[], ranges = rangesOf(armed)): Pins | undefined {
   const random = armed.filter(({ family, hasFired }) => hasFired && ranges.has(family));
-  const fired = [...groupedBy(random, ({ timer }) => timer)].map(
+  const fired = [...Map.groupBy(random, ({ timer }) => timer)].map(
     ([timer, all]) => [timer, all.map(({ due }) => due)] as const,
   );
   return ranges.size === 0 ? undefined : { ranges, fired: new Map(fired) };
@@ -44,7 +44,7 @@ export function pinsOf(armed: readonly Armed[], ranges = rangesOf(armed)): Pins 
 
 function rangesOf(armed: readonly Armed[]): Pins['ranges'] {
   const ranges = new Map<string, readonly [Duration, Duration]>();
-  for (const [family, all] of groupedBy(armed, (each) => each.family)) {
+  for (const [family, all] of Map.groupBy(armed, (each) => each.family)) {
     const lengths = [...new Set(all.map(({ after }) => after))].sort((a, b) => a - b);
     const least = lengths[0]!;
     const most = lengths.at(-1)!;

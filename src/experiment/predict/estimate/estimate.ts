@@ -1,6 +1,6 @@
 /** `foretell estimate`: arithmetic on the means of a scenario, without a simulation. */
 import type { EstimateResult } from '../../../analysis/results/estimate.js';
-import { groupedBy, sumOf } from '../../../kernel/collect.js';
+import { sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { mean } from '../../../language/distributions/index.js';
 import type { AnyModel } from '../../../model/model.js';
@@ -52,7 +52,7 @@ export function estimate(
   const load = sumOf(sources, ({ root, clients, isScaled }) => (clients && isScaled ? root.source.peak : 0));
   const isScaled = among((each) => each.isScaled);
   const resources = ranked(loaded, system, isScaled, assumed.utilisation);
-  const clients = [...groupedBy(sources, (each) => each.clients)].flatMap(([group, parts]) =>
+  const clients = [...Map.groupBy(sources, (each) => each.clients)].flatMap(([group, parts]) =>
     group === undefined ? [] : { group, parts },
   );
   const groups = [...system.members.values()].map((member) => groupOf(member, system, loaded, assumed));

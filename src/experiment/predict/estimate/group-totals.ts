@@ -2,7 +2,7 @@
 
 import { SECONDS_PER_MONTH } from '../../../analysis/cost.js';
 import type { EstimateResult } from '../../../analysis/results/estimate.js';
-import { groupedBy, sumOf } from '../../../kernel/collect.js';
+import { sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { DAY } from '../../../language/arrivals/daily.js';
 import { hostsNodes } from '../../../model/control-plane.js';
@@ -61,7 +61,7 @@ export function groupOf(
     nodesMin: Math.min(nodes, nodesMin ?? nodes),
     isResized: nodesMin !== undefined,
     isEstimated: model!.demand !== undefined || hostsNodes.of(model) !== undefined,
-    operations: [...groupedBy(own, ({ operation }) => operation)]
+    operations: [...Map.groupBy(own, ({ operation }) => operation)]
       .map(([operation, all]) => ({ operation, rate: sumOf(all, (visit) => rateOf(visit, 'peak')) }))
       .filter(({ rate }) => rate > 0)
       .sort((a, b) => b.rate - a.rate),

@@ -1,6 +1,6 @@
 /** The mean latency and the bandwidth between two groups. */
 
-import { groupedBy, sumOf } from '../../../kernel/collect.js';
+import { sumOf } from '../../../kernel/collect.js';
 import { log } from '../../../kernel/math.js';
 import { mean, variance } from '../../../language/distributions/index.js';
 import type { Selector } from '../../../language/selectors/selector.js';
@@ -52,7 +52,7 @@ export function pathBetween(
     const all = placement && regions ? placesOfNodes(placement, regions, nodes) : [''];
     const places =
       end === 'all' || all.length === 1 ? all : end === 'primary' ? all.slice(0, 1) : all.slice(1);
-    return [...groupedBy(places, (place) => place)].map(([place, { length }]) => ({
+    return [...Map.groupBy(places, (place) => place)].map(([place, { length }]) => ({
       site: topology?.sites.get(place),
       count: length,
     }));

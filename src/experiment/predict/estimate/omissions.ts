@@ -5,7 +5,7 @@
  */
 import type { EstimateResult } from '../../../analysis/results/estimate.js';
 import { erlangC } from '../../../analysis/stats/theory/erlang.js';
-import { groupedBy, sumOf } from '../../../kernel/collect.js';
+import { sumOf } from '../../../kernel/collect.js';
 import { log } from '../../../kernel/math.js';
 import { SECOND } from '../../../kernel/time.js';
 import { DISTRIBUTIONS, mean } from '../../../language/distributions/index.js';
@@ -61,7 +61,7 @@ export function omissionsOf(
     ...estimated.groups.flatMap((group) => ofResized(group, estimated)),
     ...changedByQueueing(scenario, system, estimated, settle),
   ];
-  const byItem = groupedBy(all, ({ group, kind, name }) => `${group} ${kind} ${name}`);
+  const byItem = Map.groupBy(all, ({ group, kind, name }) => `${group} ${kind} ${name}`);
   return [...byItem.values()]
     .map(([first]) => first!)
     .filter(({ group, kind, name }) => name === null || !byItem.has(`${group} ${kind} null`));

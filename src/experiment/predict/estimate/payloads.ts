@@ -1,6 +1,6 @@
 /** The mean sizes of the data in requests, responses and pushes, by the rules of `sim/world/wire/payloads.ts`. */
 
-import { groupedBy, sumOf } from '../../../kernel/collect.js';
+import { sumOf } from '../../../kernel/collect.js';
 import { mean } from '../../../language/distributions/index.js';
 import { followsSchedule } from '../../../model/extensions.js';
 import type { OperationKinds } from '../../../model/operations.js';
@@ -34,7 +34,7 @@ export class MeanPayloads {
         each.payload.bytes * rateOf(each) > 0 && carriesData('requestSize', each.operation, this.kinds),
     );
     this.written.clear();
-    for (const [group, own] of groupedBy(writes, (each) => each.group)) {
+    for (const [group, own] of Map.groupBy(writes, (each) => each.group)) {
       const rate = sumOf(own, rateOf);
       this.written.set(group, sumOf(own, (each) => rateOf(each) * each.payload.bytes) / rate);
     }

@@ -1,6 +1,6 @@
 /** The utilisation of each resource by the utilisation law, the load at which it saturates, and the nodes that it needs. */
 import type { EstimatedResource } from '../../../analysis/results/estimate.js';
-import { countHolding, groupedBy, numbersFrom, sumOf } from '../../../kernel/collect.js';
+import { countHolding, numbersFrom, sumOf } from '../../../kernel/collect.js';
 import { MOST_NODES } from '../../../language/selectors/selector.js';
 import { workByMachine } from './machines.js';
 import { added, atBusiest, atPrimary, atReplica, NOWHERE, totalOf, withUneven } from './spread.js';
@@ -145,7 +145,7 @@ function rateOf<T extends Usage & { readonly visit: Visit }>(
   shareOf: (use: T) => number,
   isRoot: (visit: Visit) => boolean,
 ): number {
-  return sumOf([...groupedBy(uses, ({ visit }) => visit)], ([visit, own]) => {
+  return sumOf([...Map.groupBy(uses, ({ visit }) => visit)], ([visit, own]) => {
     const times = sumOf(own, (use) => use.times * shareOf(use));
     const isBackground = isRoot(visit) && visit.group.model;
     return (
@@ -160,7 +160,7 @@ function usesByResource(visits: readonly Visit[], isRoot: (visit: Visit) => bool
   const all = visits.flatMap((visit) => visit.tally.uses.map((usage) => ({ ...usage, visit })));
   // Background work that takes no time only declares that the resource may be idle.
   const used = all.filter(({ visit, each, memory }) => each > 0 || memory !== undefined || !isRoot(visit));
-  const byResource = groupedBy(used, (use) => (isSharedLink(use) ? use.resource : resourceKeyOf(use)));
+  const byResource = Map.groupBy(used, (use) => (isSharedLink(use) ? use.resource : resourceKeyOf(use)));
   return [...byResource.values()].flatMap((uses) =>
     isSharedLink(uses[0]!) ? forEachSender(uses) : [ofBusiestKey(uses)],
   );
@@ -175,7 +175,7 @@ function forEachSender(uses: readonly Use[]): readonly (readonly Use[])[] {
       own,
       ({ visit, times, spread, each }) => visit.source.peak * visit.ratio * times * spread.any * each,
     );
-  return [...groupedBy(uses, ({ group }) => group)]
+  return [...Map.groupBy(uses, ({ group }) => group)]
     .sort(([, a], [, b]) => bytesOf(b) - bytesOf(a))
     .map(([group]) => uses.map((use) => ({ ...use, group })));
 }
@@ -185,7 +185,7 @@ function ofBusiestKey<T extends Usage & { readonly visit: Visit }>(uses: readonl
   if (!uses[0]!.per.startsWith('key')) return uses;
   const workOf = (part: readonly T[]) =>
     sumOf(part, ({ visit, times, each }) => visit.source.peak * visit.ratio * times * each);
-  const parts = groupedBy(uses, ({ visit: { source } }) => source.keys.areOwn && source.from.name);
+  const parts = Map.groupBy(uses, ({ visit: { source } }) => source.keys.areOwn && source.from.name);
   return [...parts.values()].reduce((a, b) => (workOf(b) > workOf(a) ? b : a));
 }
 

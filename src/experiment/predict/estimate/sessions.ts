@@ -1,5 +1,5 @@
 /** What sessions cost the nodes that hold them: slots, memory, and the CPU time of pushed messages. */
-import { groupedBy, sumOf } from '../../../kernel/collect.js';
+import { sumOf } from '../../../kernel/collect.js';
 import { pow } from '../../../kernel/math.js';
 import { broadcasts, OPEN_SESSION } from '../../../model/connections.js';
 import { type Demand, type DemandNode, demand, type Load } from '../../../model/demand.js';
@@ -32,7 +32,7 @@ export function holdSessions(sessions: Sessions, at: DemandPosition): void {
       return isProxy ? [hop, ...hopsOf(next, hop.share, [...before, group])] : [];
     });
   sessions.legs = hopsOf(tally, 1, []);
-  sessions.hops = [...groupedBy(sessions.legs, ({ group }) => group)].map(([group, hops]) => ({
+  sessions.hops = [...Map.groupBy(sessions.legs, ({ group }) => group)].map(([group, hops]) => ({
     group,
     share: sumOf(hops, ({ share }) => share),
   }));

@@ -5,7 +5,7 @@
  * and calls may form cycles, so the graph is evaluated repeatedly until it no longer changes.
  */
 
-import { groupedBy, put, sumOf } from '../../../kernel/collect.js';
+import { put, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { mean } from '../../../language/distributions/index.js';
 import {
@@ -218,7 +218,7 @@ export class System implements Surroundings {
     this.finished = [];
     for (const root of this.roots.keys()) this.evaluate(root);
     this.visits = this.finished.reverse();
-    const bySource = groupedBy(this.visits, ({ source }) => source);
+    const bySource = Map.groupBy(this.visits, ({ source }) => source);
     return [...bySource.values()].map(propagateRatios).every((isSolved) => isSolved);
   }
 

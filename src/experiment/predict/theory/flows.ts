@@ -1,5 +1,5 @@
 /** Reads the flow of requests to each node group from the graph of the estimate. */
-import { groupedBy, sumOf } from '../../../kernel/collect.js';
+import { sumOf } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Models } from '../../run/simulate.js';
 import { startSources } from '../estimate/sources.js';
@@ -28,8 +28,8 @@ export function flowsOf(scenario: Scenario, models: Models): Flows | undefined {
   const flowTo = (name: string, nodes: number): Flow => {
     const all = system.visits.filter((visit) => visit.group.name === name && !system.isRoot(visit)).reverse();
     const rateOf = (visits: readonly Visit[]) => weighted(visits, ({ peak }) => peak) / nodes;
-    const byOperation = [...groupedBy(all, ({ operation }) => operation)];
-    const bySender = [...groupedBy(all, ({ source }) => source.from.name)];
+    const byOperation = [...Map.groupBy(all, ({ operation }) => operation)];
+    const bySender = [...Map.groupBy(all, ({ source }) => source.from.name)];
     return {
       rate: rateOf(all),
       operations: byOperation.map(([f, own]) => ({ f, rate: rateOf(own) })),

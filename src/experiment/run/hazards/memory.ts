@@ -5,7 +5,7 @@ import type { Reason } from '../../../analysis/results/reason.js';
 import type { Result, Row } from '../../../analysis/results/result.js';
 import { mean, meanInterval } from '../../../analysis/stats/interval.js';
 import type { Warning } from '../../../analysis/warnings.js';
-import { greatest, groupedBy } from '../../../kernel/collect.js';
+import { greatest } from '../../../kernel/collect.js';
 import { hostsNodes } from '../../../model/control-plane.js';
 import { modelOf } from '../../../scenario/model-of.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -17,7 +17,7 @@ export type Runs = readonly { readonly pods?: readonly PodUse[] | undefined }[];
 const LEAK_HORIZON_S = 86_400;
 
 export const byGroup = (runs: Runs): readonly (readonly PodUse[])[] => [
-  ...groupedBy(
+  ...Map.groupBy(
     runs.flatMap(({ pods = [] }) => pods),
     ({ group }) => group,
   ).values(),

@@ -2,7 +2,7 @@
 
 import type { Reason, ReasonOf } from '../../../analysis/results/reason.js';
 import type { RunRecord } from '../../../analysis/run-record.js';
-import { greatest, groupedBy } from '../../../kernel/collect.js';
+import { greatest } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { hasConstantLoad } from '../constant-load.js';
 import { crashLoopReasons, leakReasons } from './memory.js';
@@ -20,7 +20,7 @@ export const unsettledReasons = (scenario: Scenario, runs: readonly ModelFacts[]
 
 /** The worst case of each group. Runs with pending nodes or without evictions do not test the stated design. */
 export function misfitsIn(runs: readonly ModelFacts[]): Reason[] {
-  const byGroup = groupedBy(
+  const byGroup = Map.groupBy(
     runs
       .flatMap(({ misfits = [] }) => misfits)
       .filter((each) => each.kind === 'pending' || each.kind === 'overcommitted'),
@@ -43,7 +43,7 @@ function dormantIn(runs: readonly ModelFacts[]): Reason[] {
   const defects = runs
     .flatMap(({ misfits = [] }) => misfits)
     .filter((each) => each.kind === 'dormant defect');
-  return [...groupedBy(defects, ({ group }) => group).values()]
+  return [...Map.groupBy(defects, ({ group }) => group).values()]
     .filter((all) => all.length === runs.length)
     .map((all) => greatest(all, ({ needs_s }) => needs_s)!);
 }
@@ -51,7 +51,7 @@ function dormantIn(runs: readonly ModelFacts[]): Reason[] {
 /** The operations whose pushed messages have had no receiver in any run. */
 export function unaddressedIn(runs: readonly ModelFacts[]): Reason[] {
   const pushes = runs.flatMap(({ misfits = [] }) => misfits).filter((each) => each.kind === 'no receiver');
-  return [...groupedBy(pushes, (each) => JSON.stringify(each)).values()].flatMap((all) =>
+  return [...Map.groupBy(pushes, (each) => JSON.stringify(each)).values()].flatMap((all) =>
     all.length === runs.length ? all[0]! : [],
   );
 }
@@ -67,6 +67,6 @@ const inMostRuns = (
   moves: readonly ReasonOf<'resizing' | 'moving sessions'>[],
   runs: readonly ModelFacts[],
 ): Reason[] =>
-  [...groupedBy(moves, ({ group }) => group).values()]
+  [...Map.groupBy(moves, ({ group }) => group).values()]
     .filter((all) => 2 * all.length >= runs.length)
     .map((all) => greatest(all, ({ needs_s }) => needs_s)!);

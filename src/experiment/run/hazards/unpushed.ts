@@ -3,7 +3,7 @@ import { formatCount } from '../../../analysis/format.js';
 import { finishedQuantile, type Sample, sizeOf, sorted } from '../../../analysis/metrics/sample.js';
 import type { ExpectationReason } from '../../../analysis/results/expectation-reason.js';
 import type { UnpushedRecord } from '../../../analysis/run-record.js';
-import { greatest, groupedBy, sumOf } from '../../../kernel/collect.js';
+import { greatest, sumOf } from '../../../kernel/collect.js';
 import type { Duration } from '../../../kernel/time.js';
 import { END_TO_END } from '../../../model/end-to-end.js';
 import { holds } from '../../../scenario/expectations/holds.js';
@@ -34,7 +34,7 @@ export function unpushedFor(
   const worstCase = withMissed(bound, metricsIn(bound, measures), receivers);
   // A time window may consist of lost work alone, however little of it there is.
   if (expectation === bound && evaluateMeasured(bound, worstCase).verdict === 'pass') return undefined;
-  const [stage, own] = greatest([...groupedBy(losses, (each) => each.stage)], ([, all]) =>
+  const [stage, own] = greatest([...Map.groupBy(losses, (each) => each.stage)], ([, all]) =>
     sumOf(all, (each) => each.receivers),
   )!;
   const count = sumOf(own, ({ messages }) => messages);

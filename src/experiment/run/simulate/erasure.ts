@@ -1,6 +1,5 @@
 /** Finds the groups that may hold copies of deleted records, and continues a run until its deletes are decided. */
 import { cached } from '../../../kernel/cached.js';
-import { groupedBy } from '../../../kernel/collect.js';
 import { type Duration, END_OF_TIME } from '../../../kernel/time.js';
 import { forwards, readsStoredValues } from '../../../model/extensions.js';
 import type { AnyModel } from '../../../model/model.js';
@@ -87,7 +86,7 @@ export function awaitErasure(
 }
 
 const boundsByClient = cached((expect: Scenario['expect'], observe: Scenario['observe']) => [
-  ...groupedBy(
+  ...Map.groupBy(
     [...expect, ...observe].flatMap((each) => (each.kind === 'erasure' ? each : [])),
     ({ client }) => client,
   ),

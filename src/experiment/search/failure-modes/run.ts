@@ -4,7 +4,7 @@ import type { DesignResult, FailureMode } from '../../../analysis/results/design
 import { isOfSafety } from '../../../analysis/results/reason-kinds.js';
 import { isIdle } from '../../../analysis/run-record.js';
 import { mean, meanInterval } from '../../../analysis/stats/interval.js';
-import { greatest, groupedBy, numbersFrom, sumOf } from '../../../kernel/collect.js';
+import { greatest, numbersFrom, sumOf } from '../../../kernel/collect.js';
 import { type Duration, MILLISECOND, SECOND } from '../../../kernel/time.js';
 import { LOST_WRITES } from '../../../model/data-loss.js';
 import { isCorrectness } from '../../../scenario/expectations/bounded.js';
@@ -258,7 +258,7 @@ const UNMEASURED = { errors: estimateOf([]), p99_ms: estimateOf([]), isCritical:
 
 /** The goodput of the group that completes least, if it has fallen clearly. */
 function goodputOf(runs: Runs): FailureMode['goodput'] {
-  const groups = groupedBy(
+  const groups = Map.groupBy(
     runs.flatMap(({ impact }) => impact.goodputs),
     ({ name }) => name,
   );
@@ -271,8 +271,9 @@ function goodputOf(runs: Runs): FailureMode['goodput'] {
 
 function commonErrorOf(reasons: readonly (readonly [string, number])[]): Pick<FailureMode, 'error'> {
   const [error] =
-    greatest([...groupedBy(reasons, ([reason]) => reason)], ([, own]) => sumOf(own, ([, count]) => count)) ??
-    [];
+    greatest([...Map.groupBy(reasons, ([reason]) => reason)], ([, own]) =>
+      sumOf(own, ([, count]) => count),
+    ) ?? [];
   return error === undefined ? {} : { error };
 }
 
@@ -284,7 +285,7 @@ function effectsOf(
 ) {
   const { at, duration } = faults[0]!;
   const clients = [
-    ...groupedBy(
+    ...Map.groupBy(
       runs.flatMap(({ impact }) => impact.clients),
       ({ name }) => name,
     ),

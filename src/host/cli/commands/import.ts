@@ -6,7 +6,6 @@ import { formatCount, formatDuration } from '../../../analysis/format.js';
 import { briefRun } from '../../../experiment/search/calibrate/brief-run.js';
 import type { Comparison } from '../../../import/found.js';
 import { draftOf, type ImportOptions } from '../../../import/import.js';
-import { groupedBy } from '../../../kernel/collect.js';
 import { listed } from '../../../kernel/text.js';
 import { formatProblems } from '../../../scenario/format-problems.js';
 import { parseScenario } from '../../builtin.js';
@@ -31,7 +30,7 @@ export async function importFiles(
     );
   const found = await readMeasurements(paths);
   const problems = Array.from(
-    groupedBy(found.problems, ({ reason }) => reason),
+    Map.groupBy(found.problems, ({ reason }) => reason),
     ([reason, same]) =>
       `${listed(
         same.map(({ file, line }) => (line ? `${file}:${line}` : file)),
@@ -76,7 +75,7 @@ export async function importFiles(
       : '\nThese values are guesses. Later answers say so until you replace them:\n',
     linesOf(
       Array.from(
-        groupedBy([...draft.guesses], ([, { reason }]) => reason),
+        Map.groupBy([...draft.guesses], ([, { reason }]) => reason),
         ([reason, same]) =>
           `${listed(
             same.map(([setting]) => setting),

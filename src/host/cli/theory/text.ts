@@ -11,7 +11,6 @@ import {
   formatRatio,
 } from '../../../analysis/format.js';
 import type { Prediction, Theory } from '../../../analysis/stats/theory/prediction.js';
-import { groupedBy } from '../../../kernel/collect.js';
 import { isRequired } from '../../../language/argument-spec.js';
 import { CATALOGUE } from './catalogue.js';
 import { optionOf, placeholderOf } from './options.js';
@@ -24,10 +23,10 @@ const SIGNS = { ms: ' ms', ratio: '', count: '', '1/s': '/s' } as const;
 
 export function theoryText(theory: Theory): string {
   const { name, predictions, warnings = [], assumes, source } = theory;
-  const metrics = groupedBy(predictions, ({ metric }) => metric);
+  const metrics = Map.groupBy(predictions, ({ metric }) => metric);
   const alone = predictions.filter(({ metric, interval }) => interval && metrics.get(metric)!.length === 1);
   const others = predictions.filter((each) => !alone.includes(each));
-  const parts = groupedBy(others, ({ of = 'total' }) => of);
+  const parts = Map.groupBy(others, ({ of = 'total' }) => of);
   const hasPercentiles = others.some(({ quantile }) => quantile !== undefined);
   const blocks: readonly Block[] = [
     ...(hasPercentiles
@@ -56,7 +55,7 @@ function statistics(
   columnOf: (prediction: Prediction) => string,
 ): readonly Block[] {
   const inOrder = predictions.toSorted((a, b) => (a.quantile ?? 0) - (b.quantile ?? 0));
-  const columns = [...groupedBy(inOrder, columnOf)].map(([name, own]) => ({
+  const columns = [...Map.groupBy(inOrder, columnOf)].map(([name, own]) => ({
     name,
     texts: new Map(own.map(({ metric, value, unit }) => [metric, formatValue(value, unit)])),
   }));
@@ -65,7 +64,7 @@ function statistics(
   );
   const metrics = [...new Set(predictions.map(({ metric }) => metric))];
   const most = Math.max(1, Math.floor(ROOM / (widest + 2)));
-  const tables = groupedBy(columns, (column) => Math.floor(columns.indexOf(column) / most));
+  const tables = Map.groupBy(columns, (column) => Math.floor(columns.indexOf(column) / most));
   return [...tables.values()].map((some) =>
     table(
       [title, ...some.map(({ name }) => right(name))],

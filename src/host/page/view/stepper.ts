@@ -1,7 +1,6 @@
 /** Steps forwards and backwards through a run or an operation, with the states of the nodes at each step. */
 
 import type { ReportData, RunDetail } from '../../../analysis/results/result.js';
-import { groupedBy } from '../../../kernel/collect.js';
 import { byId, html, refill } from '../dom.js';
 import { type Step, type Walk, walksOf } from './walks.js';
 
@@ -80,7 +79,7 @@ export function createStepper(stepped: (step: Step) => void) {
 /** Describes the nodes' states at a time, for example `db/1: role leader, term 2; db/2: …`. */
 function statesAt({ series }: RunDetail, time_s: number): string {
   const now = series.filter(({ from_s, to_s }) => from_s <= time_s && time_s < to_s);
-  return [...groupedBy(now, ({ node }) => node)]
+  return [...Map.groupBy(now, ({ node }) => node)]
     .slice(0, STATES_MAX)
     .map(([node, rows]) => `${node}: ${rows.map((row) => `${row.series} ${row.value}`).join(', ')}`)
     .join('; ');

@@ -4,14 +4,13 @@ import { capital, quantity } from '../../../../reports/charts/text.js';
 import { measuredCell } from '../../../../reports/pages/metric-cells.js';
 import { formatQuantile } from '../../../analysis/format.js';
 import type { Row } from '../../../analysis/results/result.js';
-import { groupedBy } from '../../../kernel/collect.js';
 import { html } from '../dom.js';
 
 const OF_CLIENTS = ['throughput', 'availability', 'latency'];
 
 /** The main metrics of a group, and of each of its key classes under its name. */
 export function tiles(rows: readonly Row[]): readonly HTMLElement[] {
-  const groups = [...groupedBy(mainRows(rows), groupOf)];
+  const groups = [...Map.groupBy(mainRows(rows), groupOf)];
   return groups.flatMap(([name, own]) => [
     ...(groups.length > 1 ? [html('h2', {}, name)] : []),
     ...own.map(rowTile),

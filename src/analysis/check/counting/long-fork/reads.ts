@@ -1,5 +1,5 @@
 /** Encodes multi-key reads as bit strings, and finds pairs of reads that saw writes in opposite orders. */
-import { groupedBy, pushTo } from '../../../../kernel/collect.js';
+import { pushTo } from '../../../../kernel/collect.js';
 import type { Json, Operation } from '../../../history/history.js';
 import { compareJson, jsonKey } from '../../objects/value.js';
 
@@ -59,7 +59,7 @@ export function groupsOf(reads: readonly Operation[], groupSize: number | undefi
  * Finds pairs of reads in which each read saw a write that the other missed. The list is empty only if no pair exists.
  */
 export function forksOf(group: readonly Read[]): (readonly [Read, Read])[] {
-  const alike = groupedBy(group, ({ seen }) => seen);
+  const alike = Map.groupBy(group, ({ seen }) => seen);
   const states = [...alike.keys()].sort((a, b) => sizeOf(a) - sizeOf(b) || (a < b ? -1 : 1));
   const breaks = states.slice(1).filter((state, at) => !includes(state, states[at]!));
   if (breaks.length === 0) return [];
