@@ -1,6 +1,7 @@
 /** The family `streaming`: partitioned logs, consumer groups and stream processors. */
 import { defineFamily } from '../../src/plugin.js';
-import { consumerLowering, logLowering } from './compiled/unchanged.js';
+import { consumerLowering } from './compiled/consumer.js';
+import { logLowering } from './compiled/log.js';
 import { consumer } from './consumer.js';
 import { log } from './log.js';
 import { exactWindows, windowResults } from './plugin/exact-windows.js';

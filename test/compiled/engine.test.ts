@@ -202,6 +202,24 @@ clients: { users: { target: events, arrivals: constant(20/s), keys: uniform(2) }
   expect([ceilingOf(read.scenario), ceilingOf(scenarioWith())]).toEqual([CEILING.general, CEILING.compiled]);
 });
 
+test.each([
+  ['publish', 'compiled'],
+  ['shut-down', 'general'],
+])('a log without faults that gets the operation %s ends on the %s engine', (operation, name) => {
+  const read = parsed(`
+duration: 2s
+warmUp: 0s
+nodes:
+  api: { model: service, params: { operations: [ call events.${operation} ] } }
+  events: { model: log, count: 3 }
+clients: { users: { target: api, arrivals: constant(20/s), keys: uniform(2) } }
+expect: [ max(events.lost-writes) < 1 ]`);
+  expect(read.ok && compareEngines(read.scenario, '1')).toMatchObject({
+    engine: { name },
+    difference: undefined,
+  });
+});
+
 test('the work of a handshake belongs to no trace in either engine', () => {
   const read = parsed(`
 duration: 500ms

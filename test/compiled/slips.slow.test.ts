@@ -82,6 +82,12 @@ const SLIPS_IN_DATABASES = {
   'a written key has no row': ['written-keys', '|= 1 << key', '|= 2 << key'],
 } as const;
 
+/** The generated pipelines catch these. */
+const SLIPS_IN_PIPELINES = {
+  'a log does not recognise the retry of a direct call': ['route', 'operation.firstId = ', ''],
+  'a batch has no operation': ['streaming/compiled/log', 'world.operation = request.f', '{}'],
+} as const;
+
 /** The systems of `shortcuts.ts` catch these. */
 const SLIPS_IN_SHORTCUTS = {
   'a timeout loses a tie with a later event': ['loop', 'this.wheel.hasEventAt(at) || ', ''],
@@ -144,7 +150,7 @@ async function failureWith(
     ],
   });
   const script = `import * as property from ${JSON.stringify(outfile)};
-    try { property.${check}; } catch (error) { console.log(error.cause.message); }`;
+    try { await property.${check}; } catch (error) { console.log(error.cause.message); }`;
   try {
     return execFileSync(process.execPath, ['--input-type=module', '-e', script], {
       encoding: 'utf8',
@@ -165,6 +171,10 @@ test.each(Object.entries(SLIPS_IN_BROKERS))('it is caught if %s', async (_, slip
 
 test.each(Object.entries(SLIPS_IN_DATABASES))('it is caught if %s', async (_, slip) => {
   expect(await failureWith(slip, onGenerated(false, 'databases'))).toMatch(DIFFERENCE);
+});
+
+test.each(Object.entries(SLIPS_IN_PIPELINES))('it is caught if %s', async (_, slip) => {
+  expect(await failureWith(slip, onGenerated(false, 'pipelines'))).toMatch(DIFFERENCE);
 });
 
 test.each(Object.entries(SLIPS_IN_SHORTCUTS))('it is caught if %s', async (_, slip) => {

@@ -789,7 +789,7 @@ const consumerOf = (log: string, calls: readonly string[]) =>
     { calls: some({ ...STORE_POLICIES }), lifecycle: LIFECYCLE },
   );
 
-/** A log and its consumers, which run unchanged, between compiled services, stores and a queue. */
+/** A log and its consumers between compiled services, stores and a queue. */
 const pipelines = some(
   {
     ...RUN,

@@ -54,6 +54,7 @@ const OURS = '^(src|models|reports)/';
 const forbid = (name: string, from: Paths, to: Paths) => ({ name, from, to });
 const within = (folders: readonly string[]) => folders.map((folder) => `^${folder}(/|$)`);
 const MODEL_API = ['src/model/index.ts', 'models/(kit|clocks)', 'models/[^/]+/api.ts', 'models/$1'];
+const LOWERING_API = ['src/sim/compiled/index.ts', 'models/messaging/compiled/watchers.ts'];
 const PLUGIN_API = [
   'src/plugin.ts',
   'src/analysis/stats/theory.ts',
@@ -94,7 +95,7 @@ const RULES = [
   forbid(
     'lowerings',
     { path: '^models/([^/]+)/compiled/' },
-    { path: OURS, pathNot: within([...MODEL_API, 'src/sim/compiled/index.ts']) },
+    { path: OURS, pathNot: within([...MODEL_API, ...LOWERING_API]) },
   ),
   forbid('node-only-in-host', { path: OURS, pathNot: ['^src/host/', '^reports/pages/'] }, { path: '^node:' }),
 ];

@@ -35,7 +35,7 @@ const WITHOUT_ITEMS = ['resend', 'watch-consumers', 'pong'];
 
 export class Broker implements Behaviour, Dispatcher {
   private readonly ctx: Ctx;
-  private readonly watchers: Watchers;
+  readonly watchers: Watchers;
   private state = undefined as unknown as State;
   private usual: UsualEffects | undefined = undefined;
   private direct: DirectMessages | undefined = undefined;

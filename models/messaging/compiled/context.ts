@@ -10,13 +10,13 @@ import {
   itemAt,
   NodeContext,
   OK,
-  type Outcome,
   putAt,
   Request,
   type Server,
 } from '../../../src/sim/compiled/index.js';
 import type { Synced } from '../../kit/group-commit.js';
 import type { Publish } from '../queue/types.js';
+import type { Watchers } from './watchers.js';
 
 export class BrokerContext extends NodeContext {
   private readonly couriers = byIndex<Courier>();
@@ -26,7 +26,7 @@ export class BrokerContext extends NodeContext {
 
   constructor(
     private readonly server: Server,
-    private readonly broker: Dispatcher & { synced(writes: number): void },
+    private readonly broker: Dispatcher & { readonly watchers: Watchers; synced(writes: number): void },
   ) {
     const { world } = server.tier;
     const { members, params, timers } = server.node.ctx;
@@ -37,26 +37,13 @@ export class BrokerContext extends NodeContext {
   }
 
   override ok(request: RequestMessage, value: Json): void {
-    if (request instanceof Request) this.answer(request, OK, value);
+    if (request instanceof Request) this.broker.watchers.respond(request, OK, value);
     else super.ok(request, value);
   }
 
   override fail(request: RequestMessage, error: string): void {
-    if (request instanceof Request) this.answer(request, failure(error), null);
+    if (request instanceof Request) this.broker.watchers.respond(request, failure(error), null);
     else super.fail(request, error);
-  }
-
-  private answer(request: Request, outcome: Outcome, value: Json): void {
-    const { server } = this;
-    request.outcome = outcome;
-    request.result = value;
-    if (request.extras === undefined && request.caller !== undefined && server.tier.tryTransmit(request))
-      this.broker.replyLeaves(request);
-    else {
-      // With extras, the reply is passed to `departs`.
-      request.withExtras();
-      server.respond(request, outcome, value);
-    }
   }
 
   /** A dead letter is sent again with the same id. */

@@ -1,7 +1,14 @@
 /** Shows the requests and replies of a compiled broker to the observers. The observer of deliveries gets the usual ones without a message. */
 
-import type { Request as RequestMessage } from '../../../src/model/index.js';
-import { type Node, OK, promote, type Request, type Server } from '../../../src/sim/compiled/index.js';
+import type { Json, Request as RequestMessage } from '../../../src/model/index.js';
+import {
+  type Node,
+  OK,
+  type Outcome,
+  promote,
+  type Request,
+  type Server,
+} from '../../../src/sim/compiled/index.js';
 import { delivery } from '../contract.js';
 import { type Deliveries, deliveries } from '../plugin/observer.js';
 
@@ -31,6 +38,20 @@ export class Watchers {
     if (this.deliveries !== undefined && delivery.of(request)?.redelivered === false)
       this.deliveries.sentPlain(this.server.node, consumer, request, true);
     else this.world.observers?.sent(this.server.id, consumer.id, request);
+  }
+
+  /** The broker responds to a publish. */
+  respond(request: Request, outcome: Outcome, value: Json): void {
+    const { server } = this;
+    request.outcome = outcome;
+    request.result = value;
+    if (request.extras === undefined && request.caller !== undefined && server.tier.tryTransmit(request))
+      this.replyLeaves(request);
+    else {
+      // With extras, the reply is passed to `departs`.
+      request.withExtras();
+      server.respond(request, outcome, value);
+    }
   }
 
   /** The broker or a consumer responds. */

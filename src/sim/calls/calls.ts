@@ -23,7 +23,7 @@ import { joinTokens } from './identity.js';
 import { Ledger } from './ledger.js';
 import type { OutgoingRequest, Response } from './outgoing.js';
 import type { CallsPort } from './port.js';
-import { CANCEL, choose, chooseAfterRedirect, oneWayRequest, requestOf } from './request.js';
+import { CANCEL, choose, chooseAfterRedirect, oneWayRequest, requestOfAttempt } from './request.js';
 import { RETRY_PAUSE, retryOrHedge, sendHedge } from './retry.js';
 import { endUnsent, releaseSlots, takeSlots } from './slots.js';
 import { Timeouts } from './timeouts.js';
@@ -281,14 +281,12 @@ export class Calls implements Engine {
 
   private sendRequest(attempt: Attempt, writtenAt?: Instant): void {
     const { operation, id, to } = attempt;
-    const { edge, policy, outgoing, until } = operation;
+    const { edge, policy, until } = operation;
     const isPassed = until !== Infinity && policy.passDeadline;
     const left = isPassed ? edge.clock.onClock(until - (writtenAt ?? this.kernel.now)) : undefined;
-    if (this.carrier?.send(attempt, left) === true) return;
-    const request = requestOf(edge, outgoing, id, policy, left);
     if (operation.firstId === 0) operation.firstId = id;
-    else if (!request.keyless) Object.assign(request, { firstId: operation.firstId });
-    this.port.send(edge.caller, to, request);
+    if (this.carrier?.send(attempt, left) !== true)
+      this.port.send(edge.caller, to, requestOfAttempt(attempt, left));
   }
 
   private redirected(attempt: Attempt, { to, routing }: Reply): void {

@@ -72,7 +72,14 @@ function spread(operation: Operation): NodeId | undefined {
   return next === firstTarget ? memberAfter(members, next) : next;
 }
 
-/** Creates the request message of an attempt. `left` is the time until the deadline, if the deadline is propagated. */
+/** Like {@link requestOf}. A later attempt also names the first one that was sent. */
+export function requestOfAttempt({ operation, id }: Attempt, left: Duration | undefined): Request {
+  const { edge, outgoing, policy, firstId } = operation;
+  const request = requestOf(edge, outgoing, id, policy, left);
+  return id === firstId || request.keyless ? request : Object.assign(request, { firstId });
+}
+
+/** Creates the request message of a call. `left` is the time until the deadline, if the deadline is propagated. */
 export function requestOf(
   { caller }: Edge,
   outgoing: OutgoingRequest,

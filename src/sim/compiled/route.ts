@@ -344,7 +344,7 @@ export class Route implements DirectSender {
     operation.tries = 1;
     operation.last = attempt;
     operation.lastTarget = attempt.to = request.server.id;
-    attempt.id = request.id;
+    operation.firstId = attempt.id = request.id;
     attempt.sentAt = sentAt;
     attempt.endsAt = sentAt + this.timeout;
     attempt.isAtCallee = request.outcome === null;

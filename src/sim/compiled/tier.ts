@@ -12,7 +12,7 @@ import { CONNECT } from '../../model/index.js';
 import type { Calls } from '../calls/calls.js';
 import type { Carrier } from '../calls/carrier.js';
 import type { Attempt } from '../calls/edge.js';
-import { requestOf } from '../calls/request.js';
+import { requestOfAttempt } from '../calls/request.js';
 import type { Network } from '../world/network.js';
 import type { Node } from '../world/node.js';
 import type { RequestObserver } from '../world/observer.js';
@@ -143,10 +143,9 @@ export class Tier implements Carrier {
     return itemAt(this.engines, from) ?? putAt(this.engines, from, new EngineSender(this, from));
   }
 
-  send(
-    { operation: { edge, outgoing, policy }, id, to, traced }: Attempt,
-    left: Duration | undefined,
-  ): boolean {
+  send(attempt: Attempt, left: Duration | undefined): boolean {
+    const { id, to, traced } = attempt;
+    const { edge, outgoing } = attempt.operation;
     const server = this.servers[to];
     if (server === undefined || traced !== undefined || outgoing.request === CONNECT) return false;
     const { f, key, value = null } = outgoing.request;
@@ -158,7 +157,7 @@ export class Tier implements Carrier {
     request.depth = outgoing.depth;
     request.tokens = outgoing.tokens;
     if (left !== undefined) request.withExtras().deadline = left;
-    if (server.needsIdentity(request.op)) request.identifyAs(requestOf(edge, outgoing, id, policy, left));
+    if (server.needsIdentity(request.op)) request.identifyAs(requestOfAttempt(attempt, left));
     this.transmit(edge.caller, to, request);
     return true;
   }
