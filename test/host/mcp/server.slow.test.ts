@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { connect, SMALL } from './client.js';
 
@@ -175,9 +176,12 @@ describe('the commands', () => {
     const controller = new AbortController();
     const inputs = { file: join(folder, 'busy.yaml'), ...ENDLESS, seconds: 600 };
     const progress = [vi.fn(), vi.fn(), vi.fn(), vi.fn()];
-    const running = Promise.allSettled(
-      progress.map((onprogress) => call('run', inputs, { signal: controller.signal, onprogress })),
-    );
+    // The command of the previous test keeps its place for a moment after it has left the list of processes.
+    const start = async (onprogress: () => void) => {
+      const options = { signal: controller.signal, onprogress };
+      while ((await call('run', inputs, options)).text.includes('running already')) await setTimeout(100);
+    };
+    const running = Promise.allSettled(progress.map(start));
     await vi.waitUntil(() => progress.every(({ mock }) => mock.calls.length > 0), 90_000);
     expect((await call('run', { file: 'small.yaml' })).text).toContain('4 calls are running already');
     controller.abort();
