@@ -1,12 +1,15 @@
 /** Starts the OpenTelemetry SDK, which appends every span to a file in OTLP JSON. Load it before the libraries that it traces. */
 const { appendFileSync } = require('node:fs');
+const { context, propagation, trace } = require('@opentelemetry/api');
+const { AsyncLocalStorageContextManager } = require('@opentelemetry/context-async-hooks');
+const { W3CTraceContextPropagator } = require('@opentelemetry/core');
 const { registerInstrumentations } = require('@opentelemetry/instrumentation');
 const { HttpInstrumentation } = require('@opentelemetry/instrumentation-http');
 const { IORedisInstrumentation } = require('@opentelemetry/instrumentation-ioredis');
 const { PgInstrumentation } = require('@opentelemetry/instrumentation-pg');
 const { JsonTraceSerializer } = require('@opentelemetry/otlp-transformer');
 const { resourceFromAttributes } = require('@opentelemetry/resources');
-const { BatchSpanProcessor, NodeTracerProvider } = require('@opentelemetry/sdk-trace-node');
+const { BatchSpanProcessor, TracerProvider } = require('@opentelemetry/sdk-trace');
 
 /** Outside the recording, spans are exported to the null device, so that tracing always costs the same. */
 let file = require('node:os').devNull;
@@ -19,15 +22,17 @@ const exporter = {
   async shutdown() {},
 };
 
-const provider = new NodeTracerProvider({
+const provider = new TracerProvider({
   resource: resourceFromAttributes({
     'service.name': process.env.SERVICE,
     'service.instance.id': process.env.PORT,
   }),
   // A large batch would block the event loop for milliseconds.
-  spanProcessors: [new BatchSpanProcessor(exporter, { maxExportBatchSize: 32 })],
+  spanProcessors: [new BatchSpanProcessor({ exporter, maxExportBatchSize: 32 })],
 });
-provider.register();
+trace.setGlobalTracerProvider(provider);
+context.setGlobalContextManager(new AsyncLocalStorageContextManager().enable());
+propagation.setGlobalPropagator(new W3CTraceContextPropagator());
 registerInstrumentations({
   instrumentations: [
     new HttpInstrumentation(),
