@@ -16,19 +16,22 @@ const withTxid = (query: string) => [
   ...['--set', `expect=[no-rows(db, "${query}")]`],
 ];
 
-test('a hunt shows the connections side by side, and its minimal file replays', () => {
+test('a hunt names the connections, and a verbose replay of its minimal file shows them side by side', () => {
   const { status, stdout } = foretell('hunt', FILE, '--runs', '5', ...QUICK);
   expect(status).toBe(1);
   expect(stdout).toContain(`✗ no-rows(db, "SELECT id, balance AS … (c' <> '[x] > y';")\n`);
-  expect(stdout).toMatch(/^ +│ web\/1, connection 1 +│ web\/1, connection 2$/m);
   expect(stdout).toMatch(
-    /waits for connection 1\n.*│ COMMIT +│\n.*│ \(continues\) → 1 row\n.*\*\d+\. [\d.]+ s │ +│ COMMIT/s,
+    /#2: UPDATE .* waits for connection 1\n.* #1: COMMIT\n\*.* #2: UPDATE .* → 1 row\n(.*\n)*\*.* #2: COMMIT\n/,
   );
   expect(stdout).not.toContain('Warning');
   const path = join(folder, /foretell replay (\S+)/.exec(stdout)![1]!);
   expect(readFileSync(path, 'utf8')).toContain('CREATE TABLE accounts');
-  const replayed = foretell('replay', path, '--jobs', '1', '--no-report');
+  const replayed = foretell('replay', path, '--jobs', '1', '--no-report', '--verbose');
   expect(replayed.stderr).toContain('reproduced the recorded run');
+  expect(replayed.stdout).toMatch(/^ +│ web\/1, connection 1 +│ web\/1, connection 2$/m);
+  expect(replayed.stdout).toMatch(
+    /waits for connection 1\n.*│ COMMIT +│\n.*│ \(continues\) → 1 row\n.*\*\d+\. [\d.]+ s │ +│ COMMIT/s,
+  );
   expect(replayed.stdout).toMatch(/{"id":0,"Left":-1}[\s\S]+\*\d+\. [\d.]+ s │ +│ COMMIT/);
 });
 

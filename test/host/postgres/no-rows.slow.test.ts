@@ -120,14 +120,14 @@ describe('counterexamples', () => {
       'web/1, connection 1: (reset)',
       'web/1 gets the error ECONNRESET on a connection',
       'web/1, connection 2: BEGIN',
-      'web/1, connection 2: INSERT INTO charges (request) VALUES (1) → 1 row',
+      '* web/1, connection 2: INSERT INTO charges (request) VALUES (1) → 1 row',
       '* web/1, connection 2: COMMIT',
     ]);
   });
 
-  test('assertHolds shows the connections side by side', () => {
+  test('assertHolds shows the connection of each statement, and its wait', () => {
     expect(() => assertHolds(load('withdraw', undefined), { runs: 5, shrinkTries: 2, out })).toThrow(
-      /│ web\/1, connection \d[\s│]+web\/1, connection \d[\s\S]+waits for connection \d[\s\S]+Reproduce: foretell replay/,
+      /web\/1 #1: UPDATE .* → 1 row\n.* web\/1 #2: UPDATE .* → waits for connection 1\n.* web\/1 #1: COMMIT\n[\s\S]+Reproduce: foretell replay/,
     );
   });
 });
