@@ -84,8 +84,16 @@ export const native = {
 type Shape = Readonly<Record<string, unknown>>;
 const shapes = new Map<string, Shape>();
 
-const describe = (name: string): Shape =>
-  JSON.parse(JSON.stringify(shapeOf(createRequire(import.meta.url)(`node:${name}`), 0)));
+/** A deprecated or experimental module prints a warning when it is loaded, although the program gets only stubs of it. */
+function describe(name: string): Shape {
+  const { emitWarning } = process;
+  process.emitWarning = () => {};
+  try {
+    return JSON.parse(JSON.stringify(shapeOf(createRequire(import.meta.url)(`node:${name}`), 0)));
+  } finally {
+    process.emitWarning = emitWarning;
+  }
+}
 
 function shapeOf(value: unknown, depth: number): unknown {
   if (depth > 0 && (typeof value === 'function' || depth > 2)) return null;
