@@ -29,8 +29,16 @@ const CASES = [
   { program: 'socket.io', use: 'server and client, with the upgrade from polling' },
   {
     program: 'prisma',
+    name: '@prisma/orm-postgres',
+    use: 'a transaction',
+    generator: 'prisma contract emit --config programs/prisma.config.ts --output-path generated/contract',
+    nodes: POSTGRES,
+  },
+  {
+    program: 'prisma-client',
     name: '@prisma/client',
     use: 'a transaction, with `@prisma/adapter-pg`',
+    generator: 'prisma7 generate --schema programs/schema.prisma',
     nodes: POSTGRES,
   },
   { program: 'drizzle-orm', use: 'a transaction, with `pg`', nodes: POSTGRES },
@@ -70,6 +78,17 @@ function resultOf({ program, files, nodes }) {
     : 'FAIL: two runs differ';
 }
 
+/** Runs a command of Prisma without telemetry. Prisma 7 needs no schema engine here, but downloads one unless it has a path. */
+function generate(line) {
+  const [command, ...args] = line.split(' ');
+  const offline = {
+    PRISMA_SCHEMA_ENGINE_BINARY: process.execPath,
+    CHECKPOINT_DISABLE: '1',
+    DO_NOT_TRACK: '1',
+  };
+  execFileSync(`node_modules/.bin/${command}`, args, { env: { ...process.env, ...offline }, stdio: 'pipe' });
+}
+
 process.chdir(fileURLToPath(new URL('.', import.meta.url)));
 mkdirSync('generated', { recursive: true });
 const { values, positionals } = parseArgs({
@@ -79,13 +98,9 @@ const { values, positionals } = parseArgs({
 const { dependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
 let table = HEAD;
 for (const each of CASES) {
-  const { program, name = program, use } = each;
+  const { program, name = program, use, generator } = each;
   if (positionals.length > 0 && !positionals.includes(program)) continue;
-  // Generating a client needs no schema engine, but Prisma would download one unless it is given a path.
-  if (program === 'prisma')
-    execFileSync('node_modules/.bin/prisma', ['generate', '--schema', 'programs/schema.prisma'], {
-      env: { ...process.env, PRISMA_SCHEMA_ENGINE_BINARY: process.execPath, CHECKPOINT_DISABLE: '1' },
-    });
+  if (generator) generate(generator);
   const row = `| ${name} ${dependencies[name]} | ${use} | ${resultOf(each)} |\n`;
   process.stdout.write(row);
   table += row;

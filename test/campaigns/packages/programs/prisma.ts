@@ -1,12 +1,14 @@
-import { PrismaPg } from '@prisma/adapter-pg';
-import { PrismaClient } from '../generated/prisma/client.js';
+import postgres from '@prisma/orm-postgres/runtime';
+import { contractFromJson } from '@prisma/orm-postgres/static';
+import type { Contract } from '../generated/contract/contract.d.js';
+import contractJson from '../generated/contract/contract.json' with { type: 'json' };
 import { DATABASE, serve } from './shared.js';
 
-const prisma = new PrismaClient({ adapter: new PrismaPg({ connectionString: DATABASE }) });
+const db = postgres({ contract: contractFromJson<Contract>(contractJson), url: DATABASE });
 
 export const fetch = serve((text) =>
-  prisma.$transaction(async ({ item }) => {
-    const { id } = await item.create({ data: { text } });
-    return (await item.findUniqueOrThrow({ where: { id } })).text;
+  db.transaction(async ({ orm }) => {
+    const { id } = await orm.public.Item.create({ text });
+    return (await orm.public.Item.first({ id }))?.text;
   }),
 );
