@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { effort } from '../../support/effort.js';
 import { ROOT } from '../../support/repository.js';
 
-const CONTROL_SEEDS = '200';
+const CONTROL_SEEDS_MIN = 200;
 const STEADY_CLOCK = 'nodes.cache.never=[clock]';
 
 /** Returns the output of a hunt, and prints its first sentence. */
@@ -20,10 +20,10 @@ function hunt(file: string, ...options: string[]): string {
   return stdout;
 }
 
-function huntControl(file: string, variable: string, ...assumptions: string[]): string {
-  const settings = [`nodes.web.env.${variable}`, ...assumptions].flatMap((each) => ['--set', each]);
-  return hunt(file, '--runs', CONTROL_SEEDS, ...settings);
-}
+const optionsOf = (settings: readonly string[]) => settings.flatMap((each) => ['--set', each]);
+
+const huntControl = (file: string, variable: string, seeds: number, assumptions: readonly string[] = []) =>
+  hunt(file, '--runs', String(seeds), ...optionsOf([`nodes.web.env.${variable}`, ...assumptions]));
 
 test.runIf(effort(false, true)).each<[string, string, RegExp, string, ...string[]]>([
   ['ioredis repeats INCRBY', 'scenarios/programs/ioredis.yaml', /counter\(app\) fails/, 'RESEND=false'],
@@ -60,14 +60,18 @@ test.runIf(effort(false, true)).each<[string, string, RegExp, string, ...string[
     'RESEND=false',
   ],
 ])('%s', (_, file, failure, control, ...assumptions) => {
-  expect(hunt(file)).toMatch(failure);
-  expect(huntControl(file, control, ...assumptions)).toMatch(/^PASS/);
+  // Only the remedy may separate the failure from its control, so they share the assumptions and the failing seed.
+  const found = hunt(file, ...optionsOf(assumptions));
+  expect(found).toMatch(failure);
+  const seeds = Math.max(CONTROL_SEEDS_MIN, Number(/with\s+seed\s+(\d+)/.exec(found)![1]));
+  expect(huntControl(file, control, seeds, assumptions)).toMatch(/^PASS/);
 });
 
 test.runIf(effort(false, true))(
   'a check in the caller does not protect against a clock jump of Redis',
   () => {
-    const found = huntControl('test/campaigns/redis/sesamecare-redlock.yaml', 'CHECK_EXPIRATION=true');
+    const file = 'test/campaigns/redis/sesamecare-redlock.yaml';
+    const found = huntControl(file, 'CHECK_EXPIRATION=true', CONTROL_SEEDS_MIN);
     expect(found).toMatch(/has\s+two\s+holders/);
     expect(found).toMatch(/Cause: clock cache\/1 \(jump/);
   },
