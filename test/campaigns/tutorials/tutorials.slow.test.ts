@@ -11,6 +11,9 @@ const TUTORIALS = readdirSync(new URL('../../../docs/tutorials', import.meta.url
   .filter((file) => file.endsWith('.md'))
   .map((file) => `docs/tutorials/${file}`);
 
+/** A warning of Node, or a deprecation of vitest. */
+const WARNING = /^\(node:\d+\)|DEPRECATED/m;
+
 test.runIf(effort(false, true)).each(TUTORIALS)(
   `%s prints what it shows on Node ${process.version}`,
   { timeout: 900_000 },
@@ -29,5 +32,7 @@ test.runIf(effort(false, true)).each(TUTORIALS)(
     const ran = runAll(path, project);
     expect(ran).not.toEqual([]);
     expect(mismatches(ran)).toEqual([]);
+    // The omitted lines of a page would hide a warning.
+    expect(ran.filter(({ output }) => WARNING.test(output))).toEqual([]);
   },
 );
