@@ -13,6 +13,7 @@ import { generateWorkload } from '../../experiment/hunt/generate/workload.js';
 import { generateScenario } from '../../experiment/hunt/generate.js';
 import type { Models } from '../../experiment/run/simulate.js';
 import { chance } from '../../kernel/choose.js';
+import { UsageError } from '../../kernel/thrown.js';
 import { withHuntDefaults } from '../../scenario/defaults/apply.js';
 import { printScenario } from '../../scenario/print.js';
 import type { Hunting, Network, Scenario } from '../../scenario/scenario.js';
@@ -46,7 +47,7 @@ export type Case = Pick<Runnable, 'scenario' | 'models'>;
 export function faultPlans(loaded: Loaded, options: PlanOptions = {}): fc.Arbitrary<readonly Fault[]> {
   const { models } = loaded;
   const scenario = withHuntDefaults(loaded.scenario);
-  const hunting = { ...loaded.cases.hunting, ...options };
+  const hunting = huntingOf(loaded, options);
   const cluster = clusterOf(scenario, models, hunting, loaded.cases.probeResults?.groups);
   return arbitraryOf<readonly Fault[]>({
     draw: (choose) =>
@@ -108,7 +109,7 @@ export function scenarios(loaded: Loaded, options: CaseOptions = {}): fc.Arbitra
 /** How {@link scenarios} generates and shrinks cases. */
 export function caseSpec(loaded: Loaded, options: CaseOptions): ArbitrarySpec<Case> {
   const { models } = loaded;
-  const cases = { ...loaded.cases, hunting: { ...loaded.cases.hunting, ...options } };
+  const cases = { ...loaded.cases, hunting: huntingOf(loaded, options) };
   return {
     // The case depends only on the seed, so that `foretell hunt --seed` generates the same case.
     draw: (choose) => ({
@@ -123,6 +124,15 @@ export function caseSpec(loaded: Loaded, options: CaseOptions): ArbitrarySpec<Ca
     belongs: (value) => hasKeys(value, 'scenario', 'models'),
     text: ({ scenario }) => caseText(scenario),
   };
+}
+
+function huntingOf({ cases }: Loaded, options: CaseOptions): Hunting {
+  for (const name of ['kinds', 'targets'] as const)
+    if (options[name]?.length === 0)
+      throw new UsageError(
+        `the option ${name} is empty; for cases without faults, use faults: { min: 0, max: 0 }`,
+      );
+  return { ...cases.hunting, ...options };
 }
 
 const SEED_MAX = 999_999_999;

@@ -27,6 +27,9 @@ export interface ArbitrarySpec<T> {
   readonly text: (value: T) => string;
 }
 
+/** The values that shrinking has proposed, and the records of their runs. */
+export const shrinkCandidates = new WeakSet<object>();
+
 /** This declaration must be valid with each version of fast-check, so it does not name the type of a stream. */
 interface Library extends Pick<typeof fc, 'Arbitrary' | 'Value'> {
   readonly toStringMethod: symbol;
@@ -41,8 +44,11 @@ export function arbitraryOf<T extends object>(
   // From version 5, fast-check uses the iterators of the language in place of its streams.
   const { Arbitrary, Value, toStringMethod, stream = (values: unknown) => values } = library;
 
-  const wrap = (value: T, place?: Place): fc.Value<T> =>
-    new Value(described(value, spec.text, toStringMethod), place);
+  const wrap = (given: T, place?: Place): fc.Value<T> => {
+    const value = described(given, spec.text, toStringMethod);
+    if (place !== undefined) shrinkCandidates.add(value);
+    return new Value(value, place);
+  };
 
   class Generated extends Arbitrary<T> {
     override generate(random: fc.Random): fc.Value<T> {

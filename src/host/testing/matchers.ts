@@ -4,6 +4,8 @@
  * If there was nothing to check, a matcher fails even when it is negated with `.not`.
  */
 
+import { pre } from 'fast-check';
+import { shrinkCandidates } from './arbitrary.js';
 import { type EvaluatedExpectation, expectationOf, textsOf } from './evaluate.js';
 import { explain, explainHolds } from './explain.js';
 import type { Run } from './run.js';
@@ -67,6 +69,8 @@ function verdictOn(received: unknown, expectation: string, isNot: boolean): Outc
   );
   const broken = all.find(({ finding }) => finding === 'broken');
   const undecided = all.find(({ finding }) => finding === 'undecided');
+  // fast-check would take an empty run for a smaller case of the same failure, so it is told to skip the candidate.
+  if (broken === undefined && undecided !== undefined) pre(!shrinkCandidates.has(first!.record));
   if (!isNot) {
     const failing = broken ?? undecided;
     return { pass: failing === undefined, message: () => explain(failing!) };

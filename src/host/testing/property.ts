@@ -47,7 +47,7 @@ export interface PropertyOptions extends CaseOptions {
   readonly runs?: number;
   /** fast-check's seed; default 1, so that every machine generates the same cases. */
   readonly seed?: number;
-  /** fast-check's path to a known failure: `6:0:1`. */
+  /** fast-check's path to a known failure: `6:0:1`. If that case does not fail, the usual cases are checked. */
   readonly path?: string;
   /** Maximum number of cases tried while shrinking. By default, each stage of shrinking has its own limit. */
   readonly shrinkTries?: number;
@@ -78,6 +78,10 @@ const BUNDLED = { Arbitrary: fc.Arbitrary, Value: fc.Value, toStringMethod: fc.t
  */
 export function assertHolds(loaded: Loaded, options: PropertyOptions = {}): Held {
   const { runs = RUNS_DEFAULT, seed = SEED_DEFAULT, path, timeLimit, shrinkTries, out = 'out' } = options;
+  if (!Number.isInteger(runs) || runs < 1)
+    throw new UsageError(`the option runs is ${runs}; expected a whole number of at least 1`);
+  if (timeLimit !== undefined && !(timeLimit >= 0))
+    throw new UsageError(`the option timeLimit is ${timeLimit}; expected a number of milliseconds`);
   const expect = expectationsOf(loaded, options.expectations);
   const cases = { ...loaded.cases, variants: loaded.cases.variants.map((each) => ({ ...each, expect })) };
   const search = createSearch(expect, shrinkTries ?? TRIES_MAX);
@@ -96,6 +100,9 @@ export function assertHolds(loaded: Loaded, options: PropertyOptions = {}): Held
   const { found } = search;
   if (found === undefined) {
     if (details.failed && details.errorInstance !== null) throw details.errorInstance; // a bug in Foretell or the test
+    // A path belongs to one version of the scenario and of the options. With another, it leads to a few trivial cases.
+    const { path: _, ...withoutPath } = options;
+    if (path !== undefined) return assertHolds(loaded, withoutPath);
     search.assertChecked(details.numRuns);
     return { runs: details.numRuns, operations: search.operations };
   }

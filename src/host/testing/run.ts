@@ -14,6 +14,7 @@ import type { Question } from '../../experiment/verdict/verdict.js';
 import { cached } from '../../kernel/cached.js';
 import { withHuntDefaults } from '../../scenario/defaults/apply.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { shrinkCandidates } from './arbitrary.js';
 import type { Loaded } from './load.js';
 import { warnOf } from './uncontrolled.js';
 
@@ -104,6 +105,8 @@ function* runAll(what: Runnable, parts: Parts, seeds: readonly string[]): Iterab
       record.uncontrolled,
       record.sqlErrors?.map(({ text }) => text),
     );
+    if ([what, ...Object.values(parts)].some((each) => shrinkCandidates.has(each)))
+      shrinkCandidates.add(record);
     yield { ...origin, scenario, models, record };
   }
 }

@@ -1,10 +1,21 @@
 /** Property tests find, shrink and explain bugs, pass correct models, and do not pass if nothing was checked. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { DIGEST_LINE } from '../../../src/experiment/hunt/minimal.js';
-import { assertHolds, loadScenario, runScenario } from '../../../src/host/testing/index.js';
+import type { Case } from '../../../src/host/testing/arbitraries.js';
+import {
+  assertHolds,
+  loadScenario,
+  matchers,
+  runScenario,
+  scenarios,
+} from '../../../src/host/testing/index.js';
+import { runDetailsOf } from '../../../src/host/testing/run-details.js';
 import { combineDigests } from '../../../src/kernel/digest.js';
 import { doublyWrong, durable, forgetful, load, messageOf, OUT, TEXT } from './register.js';
+
+expect.extend(matchers);
 
 const raft = (reads: string) =>
   loadScenario('scenarios/consensus/raft-stale-reads.yaml', {
@@ -62,6 +73,24 @@ describe('a register that loses writes in a crash', () => {
     const file = (text: string) => text.match(/Reproduce: (\S+)/)![1];
     expect(file(straight)).toBe(file(message));
   });
+
+  test.each(['0:0', '0:999'])('is also found from the path %s, which leads to no failure', (path) => {
+    expect(messageOf(() => assertHolds(loaded, { path, out: OUT }))).toBe(message);
+  });
+
+  test('is not shrunk to an empty run by a property of the user', () => {
+    const check = (drawn: Case) => void expect(runScenario(drawn)).toBeLinearizable();
+    const details = runDetailsOf(fc.property(scenarios(loaded), check), { seed: 1, endOnFailure: false });
+    expect(details.numShrinks).toBeGreaterThan(0);
+    expect(String(details.errorInstance)).toContain('linearizable(app) does not hold');
+  });
+
+  test.each([{ runs: 0 }, { runs: 0.5 }, { timeLimit: Number.NaN }, { kinds: [] }, { targets: [] }])(
+    'is not missed because of the options %o',
+    (options) => {
+      expect(() => assertHolds(loaded, options)).toThrow(`the option ${Object.keys(options)} is`);
+    },
+  );
 
   test('is found in the same case each time, and in another with another seed', () => {
     expect(messageOf(() => assertHolds(loaded, { out: OUT }))).toBe(message);
