@@ -35,7 +35,11 @@ const SLIPS = {
   'a balancer does not see that a request has ended': ['load-balancer', 'server.load--;', ''],
   'a new session repeats its first number': ['clients', 'status === undefined ? 0 : 1', '0'],
   'a cached null is a miss': ['cache', 'value === null ? KNOWN_NULL : OK', 'OK'],
-  'a commit does not wait for the replicas': ['log', 'Math.min(this.durable, copied)', 'this.durable'],
+  'a commit does not wait for the replicas': [
+    'databases/compiled/log',
+    'Math.min(this.durable, copied)',
+    'this.durable',
+  ],
   'the last waiter gets a row': ['writes', 'waiters.shift()', 'waiters.pop()'],
   'a gateway does not meter its decisions': [
     'gateway',
