@@ -1,4 +1,4 @@
-/** Suspends V8's optimising compiler for code that runs too briefly to repay its compilation. */
+/** Suspends the inlining of V8's optimising compiler for code that runs too briefly to repay its compilation. */
 import { cachedDataVersionTag, setFlagsFromString } from 'node:v8';
 
 const FLAG = 'turbo-inlining';
