@@ -1,8 +1,9 @@
 /**
  * Loads the chunks of the bundle (`build/bundle.js`) with V8's code cache, so that a command compiles them only once.
  *
- * Chunks are CommonJS, because Node's cache for ES modules omits the functions that are compiled when they first run. The cache contains executable code, so it is
- * stored next to the bundle with the same permissions. If that folder is read-only, commands just start more slowly.
+ * Chunks are CommonJS, because Node's cache for ES modules omits the functions that are compiled when they first run.
+ * The cache contains executable code, so it is stored next to the bundle with the same permissions. If that folder is
+ * read-only, commands just start more slowly.
  */
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
