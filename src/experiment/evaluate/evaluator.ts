@@ -211,7 +211,15 @@ function behindBacklog(
   const { observed } = hasOverdueWork ? bySeed[0]!.evaluation : found;
   if (verdict === 'fail' || holds(boundedBy(expectation)!, Infinity)) return { ...found, test: undefined };
   const reason = { kind: 'backlog', backlog: growingBacklogOf(steadiness), observed } as const;
-  return { ...found, test: undefined, verdict: 'fail', observed: `${observed}, and growing`, reason };
+  // The interval is that of the value so far, which has not decided the bound.
+  return {
+    ...found,
+    interval: undefined,
+    test: undefined,
+    verdict: 'fail',
+    observed: `${observed}, and growing`,
+    reason,
+  };
 }
 
 /** Whether scheduled work begins only after the runs, and may then give an expectation something to check. */
