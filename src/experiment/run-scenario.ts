@@ -7,7 +7,7 @@ import { type Instant, SECOND } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Setting } from '../scenario/settings.js';
 import { codeOf, type LoadedScenario, type Models, type ScenarioFile } from '../scenario/source.js';
-import { SEEDS } from './evaluate/budget.js';
+import { budgetOf, SEEDS, withBudget } from './evaluate/budget.js';
 import { type PrecisionTracker, trackPrecision } from './evaluate/precision.js';
 import { isOpenEnded, precisionNote, type SeedOptions, seedsRequested } from './evaluate/until-ci.js';
 import { createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
@@ -72,8 +72,9 @@ export async function runScenario(
   source: Source,
   loaded: LoadedScenario,
   request: ScenarioRequest,
-  runner: Runner,
+  host: Runner,
 ): Promise<ScenarioOutcome> {
+  const runner = withBudget(host, budgetOf(loaded.scenario));
   const { file } = source;
   const { untilCi } = request;
   let { settings = [] } = request;
@@ -138,7 +139,11 @@ async function withDecision(
   runner: Runner,
 ): Promise<{ readonly shown: Runs; readonly decision?: Decision }> {
   const measured = { scenario: ran.scenario, evaluator: ran.experiment.evaluator };
-  const question = { ...stated, hasFixedRuns: !isOpenEnded(request, ran.scenario) };
+  const question = {
+    ...stated,
+    hasFixedRuns: !isOpenEnded(request, ran.scenario),
+    budget: runner.budget?.left,
+  };
   const decision = await runProcedure(
     withSecondSeeds(decide({ ...question, isReplay: request.isReplay }, measured), stated, runner),
     stated,

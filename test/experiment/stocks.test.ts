@@ -83,10 +83,10 @@ describe('a drift', () => {
   });
 });
 
-test('a period ends worse if failures rise late, but not if they fall or stay', () => {
-  const endsWorse = (share: number) =>
-    tracked((second) => (second < 25 ? 0.1 : share), { kind: 'failures', grain: 0 }).endsWorse();
-  expect([0.3, 0.1, 0].map(endsWorse)).toEqual([true, false, false]);
+test('a period is not stationary if failures rise late, but it is if they fall or stay', () => {
+  const isStationary = (share: number) =>
+    tracked((second) => (second < 25 ? 0.1 : share), { kind: 'failures', grain: 0 }).isStationary();
+  expect([0.3, 0.1, 0].map(isStationary)).toEqual([false, true, true]);
 });
 
 describe('the stocks of a run', () => {

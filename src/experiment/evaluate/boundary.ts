@@ -5,6 +5,9 @@ import type { Goal, Range } from '../../analysis/stats/crossing/range.js';
 import type { Crossing } from '../../analysis/stats/crossing.js';
 import { findCrossing } from '../../analysis/stats/crossing.js';
 
+/** The share of the ceiling for a value that is close to its bound. Beyond that, a search tries a safer value instead. */
+export const CLOSE_SHARE = 1 / 16;
+
 /**
  * Finds the cheapest value that passes a test whose first result is final. Returns `undefined` if `test` does.
  *

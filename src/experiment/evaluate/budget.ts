@@ -5,9 +5,14 @@
  */
 
 import { cached } from '../../kernel/cached.js';
+import { put } from '../../kernel/collect.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { earlierRun } from '../../scenario/timing.js';
+import type { Budget, Runner } from '../run/runs.js';
+import { isSameData } from '../run/same-data.js';
 import { engineOf, loweringOf } from '../run/simulate/engine.js';
+import type { RunSummary } from '../run/summary.js';
 
 /** The evidence for a pass of a statistical bound: this many seeds, and in all this many operations or as much work. */
 export const FLOOR = { seeds: 10, operations: 200_000, work: 2_000_000 } as const;
@@ -17,18 +22,11 @@ export const SEEDS = { min: 3, max: 200 } as const;
 
 export const CEILING = { general: 40_000_000, compiled: 100_000_000 } as const;
 
-/**
- * The budget of a whole command, in ceilings. No verdict uses more than one. The points of a sweep and the failure modes of a
- * report have equal shares. A search for a size or for remedies gives each verdict what is left. `run` has one ceiling and
- * `remedies`, `compare` has two ceilings, and `report` is a `run`, a `search` and its `failureModes`.
- */
-export const BUDGET = { remedies: 2, search: 3, sweep: 4, failureModes: 4 } as const;
+/** The budget of a command, in ceilings. `report` has one for each of its parts: the run, the limit and the failure modes. */
+export const BUDGET = 4;
 
-/**
- * A sample may use a share of the work that is left. A check without any sign of trouble gets a share of the ceiling, and so
- * does a value of a search that is close to its bound.
- */
-export const ALLOWANCE = { sample: 0.5, precaution: 0.1, close: 1 / 16 } as const;
+/** A sample may use a share of the work that is left. A check without any sign of trouble gets a share of the ceiling. */
+export const ALLOWANCE = { sample: 0.5, precaution: 0.1 } as const;
 
 /** An event of a program costs about this many events of a model. */
 export const PROGRAM_WEIGHT = 100;
@@ -36,17 +34,14 @@ export const PROGRAM_WEIGHT = 100;
 /** Setting up and summarising a run costs about this many events, however short it is. */
 export const RUN_OVERHEAD = 20_000;
 
-/** The shortest measured time, that of closed-loop clients, which state no rate, and the longest wait for a recovery. */
-export const LENGTH = { min: 3 * SECOND, withoutRate: 10 * SECOND, recoveryMax: 3600 * SECOND } as const;
+/** The shortest measured time, that of closed-loop clients, which state no rate, and the slowest timer for which a recovery waits. */
+export const LENGTH = { min: 3 * SECOND, withoutRate: 10 * SECOND, timerMax: 1800 * SECOND } as const;
 
 /** The share of a period that comes before its subject: the first guess of a warm-up, and the time before a timer. */
 export const LEAD = 0.1;
 
 /** A run grows by this factor if nothing says how long it must be. It is long against a time that fits into it this often. */
 export const GROWTH = 4;
-
-/** A suspicion that neither ends nor comes true is followed for this many times the measured duration. */
-export const PERSISTENCE = GROWTH * GROWTH;
 
 export const LENGTHENINGS_MAX = 4;
 
@@ -66,11 +61,65 @@ export const ceilingOf = cached((scenario: Scenario): number => {
   return effortOf(scenario) * CEILING[isFaster ? engineOf(scenario, models, {}).name : 'general'];
 });
 
-export const budgetOf = (part: keyof typeof BUDGET, scenario: Scenario): number =>
-  BUDGET[part] * ceilingOf(scenario);
+export const budgetOf = (scenario: Scenario): number => BUDGET * ceilingOf(scenario);
 
 export const workOf = ({ nodes }: Scenario, { events }: { readonly events: number }): number =>
   nodes.some(({ env }) => env) ? PROGRAM_WEIGHT * events : events;
+
+/** The same without the part that the run continues. */
+export const addedWorkOf = (scenario: Scenario, run: Pick<RunSummary, 'seed' | 'events'>): number =>
+  workOf(scenario, run) *
+  Math.max(0, 1 - (earlierRun(scenario, run.seed)?.duration ?? 0) / scenario.duration);
+
+export type Budgeted = Runner & { readonly budget: Budget };
+
+/**
+ * Returns a runner whose runs may do this much work, but no more than is left of the given runner's budget. They count towards both.
+ *
+ * Parts of a command that run side by side must get their runners before any of them begins. What is left of each then does
+ * not depend on the order in which runs end.
+ */
+export function withBudget(runner: Runner, work: number): Budgeted {
+  const { budget: whole } = runner;
+  const isNew = createRunSet();
+  const budget = {
+    host: whole?.host ?? runner,
+    runs: 0,
+    spent: 0,
+    left: Math.floor(Math.min(work, whole?.left ?? Infinity)),
+    charge(scenario: Scenario, run: RunSummary) {
+      if (!isNew(scenario, run)) return;
+      // Whole numbers have the same sum in any order.
+      const added = Math.round(addedWorkOf(scenario, run));
+      budget.runs += 1;
+      budget.spent += added;
+      budget.left -= added;
+      whole?.charge(scenario, run);
+    },
+  };
+  return {
+    ...runner,
+    get stopped() {
+      return runner.stopped;
+    },
+    budget,
+  };
+}
+
+/** Returns a function that tells whether it sees a run for the first time. A change without effect has the same digest, but is a new run. */
+function createRunSet(): (scenario: Scenario, run: RunSummary) => boolean {
+  const known = new Map<string, unknown[]>();
+  return ({ nodes, clients, network }, { seed, digest, events }) => {
+    const key = `${seed} ${digest} ${events}`;
+    const systems = known.get(key) ?? put(known, key, []);
+    const system = [nodes, clients, network];
+    return !systems.some((each) => isSameData(each, system)) && systems.push(system) > 0;
+  };
+}
+
+/** Returns a runner with a share of the work that is left. */
+export const withShare = (runner: Runner, share: number): Budgeted =>
+  withBudget(runner, share * (runner.budget?.left ?? Infinity));
 
 /** The share of the floor that these operations or this work make up, whichever is larger. */
 export const shareOfFloor = (operations: number, work: number): number =>

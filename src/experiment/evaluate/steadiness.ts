@@ -114,7 +114,7 @@ export const ANY_LENGTH: SteadinessTracker = {
     examined: () => [],
     drifts: () => [],
     transient: () => 0,
-    endsWorse: () => false,
+    isStationary: () => true,
     isSaturated: () => false,
   },
   spans: () => ANY_SPAN,

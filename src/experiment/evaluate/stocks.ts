@@ -1,14 +1,15 @@
 /** The mean stocks of the runs so far, and those that have not settled. */
 
 import { windowStep } from '../../analysis/metrics/windows.js';
-import type { Stock } from '../../analysis/record/stocks.js';
+import { levelSignal, stepsToRecover } from '../../analysis/record/recovery.js';
+import { type Stock, usualLevels } from '../../analysis/record/stocks.js';
 import { SATURATED } from '../../analysis/results/subject.js';
-import { BATCHES, driftOf, RISE_MIN, shiftOf, transientOf } from '../../analysis/stats/drift.js';
+import { BATCHES, driftOf, RISE_MIN, transientOf } from '../../analysis/stats/drift.js';
 import { mean } from '../../analysis/stats/interval.js';
 import { put, sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { changesOf, longestCycle } from '../run/course.js';
+import { changesOf, disturbedFrom, longestCycle } from '../run/course.js';
 import type { RunSummary } from '../run/summary.js';
 
 /** A stock that drifts towards a limit, or a queue that grows. */
@@ -82,14 +83,18 @@ export function trackStocks(scenario: Scenario) {
     /** The time after which all stocks, or those that count, have reached their usual levels. */
     transient: (counts = (_: Stock) => true): Duration =>
       step * Math.max(0, ...all().map((each) => (counts(each) && !isCreeping(each) ? settlingOf(each) : 0))),
-    /** Whether the measured period ends in a worse state than it had on average, or right after a change. */
-    endsWorse: (): boolean =>
-      windows - first() < BATCHES.few ||
-      all().some((stock) => {
-        const measured = stock.levels.slice(Math.ceil(warmUp / step));
-        const last = measured.slice(-Math.min(windows - first(), Math.ceil(measured.length / 3)));
-        return longestCycle(scenario) === 0 && shiftOf(measured, last, stock.grain) < 0 && !isCreeping(stock);
-      }),
+    /** Whether all stocks are back at their usual levels after the last change, or else have none that rises, whatever its limit. */
+    isStationary(): boolean {
+      const start = Math.floor(disturbedFrom(scenario) / step);
+      const disturbed = Math.ceil(calmFrom / step) - start;
+      const hasRecovered = (stock: Stock) =>
+        stepsToRecover(
+          [levelSignal(stock.levels.slice(start), usualLevels(stock, start), stock.grain)],
+          disturbed,
+        ) < Infinity;
+      if (calmFrom > warmUp) return windows - first() >= BATCHES.few && all().every(hasRecovered);
+      return all().every((stock) => riseOf(stock) === undefined || isCreeping(stock));
+    },
     /** Whether a resource is saturated while work waits in an unlimited queue. A slight overload then hides in the noise. */
     isSaturated: (): boolean =>
       all().some((stock) => stock.kind === 'use' && mean(examined(stock)) >= SATURATED * stock.limit) &&

@@ -9,8 +9,10 @@
 import { cached } from '../../kernel/cached.js';
 import { invariant } from '../../kernel/invariant.js';
 import { UsageError } from '../../kernel/thrown.js';
+import type { Scenario } from '../../scenario/scenario.js';
 import type { LostRun, Outcomes, Point, RunOptions } from './job.js';
 import type { ClockListener, RunClock } from './simulate/clock-listener.js';
+import type { RunSummary } from './summary.js';
 
 /** One run, defined by a scenario and a seed. */
 export interface Job<P extends Point = Point> {
@@ -48,6 +50,17 @@ export const dropped = ({ seed }: Job): LostRun => ({
   isDropped: true,
 });
 
+/** The work that a command, or a part of one, may do. Every run that an experiment receives is charged to it once. */
+export interface Budget {
+  /** The runner that the command was given. */
+  readonly host: Runner;
+  readonly runs: number;
+  readonly spent: number;
+  /** It is negative if the least evidence has needed more. */
+  readonly left: number;
+  charge(scenario: Scenario, run: RunSummary): void;
+}
+
 /** What experiments need from the calling command. */
 export interface Runner {
   readonly options: RunOptions;
@@ -65,6 +78,8 @@ export interface Runner {
    * thread, and one that has not begun is dropped for the next.
    */
   readonly spare?: Executor['run'] | undefined;
+  /** Absent until the command has read its scenario; see `evaluate/budget.ts`. */
+  readonly budget?: Budget;
   /** Shows progress until `end` is called. */
   progress(work: Pick<Work, 'label' | 'runs' | 'atMost' | 'limitMs' | 'announcesTime'>): Progress;
   /** Prints a line on stderr. */

@@ -41,7 +41,7 @@ export async function decideVariant(
   { scenario, evaluator }: Trial,
   varied: readonly string[],
   runner: Runner,
-  share: Pick<Question, 'budget' | 'sampleWork'> = {},
+  share: Pick<Question, 'budget' | 'sampleWork'> = { budget: runner.budget?.left },
 ): Promise<Decision | undefined> {
   const isKept = varied.includes('duration');
   if (evaluator.runs.length === 0 || (isKept && outcomeOfPeriod(scenario, evaluator).verdict !== 'pass'))

@@ -19,7 +19,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { dailyIn } from '../../scenario/time-of-day.js';
 import { DURATION_MAX, notContinued, withTimes } from '../../scenario/timing.js';
-import { FLOOR, GROWTH, LEAD, PERSISTENCE, SEEDS } from '../evaluate/budget.js';
+import { FLOOR, GROWTH, LEAD, SEEDS } from '../evaluate/budget.js';
 import { isFailure } from '../evaluate/reasons.js';
 import { selectsKeyClasses } from '../evaluate/steadiness/classes.js';
 import { backlogReasons } from '../evaluate/steadiness/result.js';
@@ -186,7 +186,7 @@ function isDrifting({ scenario }: Trial, last: Trial): boolean {
   // After a fault or a resize, a failover or more nodes may yet end an overload.
   const isPlain = hasBacklog(last) && scenario.faults.length === 0 && !mayResize(scenario);
   const isKnown = (drift: Drift) =>
-    last.scenario.duration >= (isPlain ? GROWTH : PERSISTENCE) * scenario.duration &&
+    last.scenario.duration >= GROWTH * (isPlain ? 1 : GROWTH) * scenario.duration &&
     ((drift.kind === 'queue' && last.evaluator.steadiness.exempt.length > 0) ||
       (drift.reachedAt === Infinity ? isGrowing(last) : isFar(drift, last)));
   return !driftsOf(last).every(isKnown);
@@ -198,7 +198,7 @@ function isUnusual({ scenario, evaluator }: Trial): boolean {
   const repeating = schedulesOf(scenario).filter(({ period }) => period <= to - from);
   return (
     expect.some(isStatistical) &&
-    (evaluator.steadiness.stocks.endsWorse() || coverageOf(repeating, { from, to }).least < 1)
+    (!evaluator.steadiness.stocks.isStationary() || coverageOf(repeating, { from, to }).least < 1)
   );
 }
 

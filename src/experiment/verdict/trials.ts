@@ -89,7 +89,7 @@ export interface Question {
   /** The stopping rule of a search, for runs that replace the measured ones. */
   readonly stopping?: Pick<EvaluatorOptions, 'confidence' | 'runsMax' | 'isScreening' | 'deciding'>;
   /**
-   * What the command's budget leaves for this verdict and its first runs. It gets at most the ceiling. Precautions and moved
+   * What is left of the command's budget after the first runs. A verdict gets at most the ceiling. Precautions and moved
    * faults do not depend on it, so a small budget may leave a verdict open, but does not hide a failure from them.
    */
   readonly budget?: number | undefined;

@@ -12,7 +12,8 @@ import type { Collector, FinishedRun, Point } from '../run/job.js';
 import { memoFor } from '../run/memo.js';
 import { type Job, type Progress, type Runner, runAll, type Work } from '../run/runs.js';
 import { needsPilots, type Pilot, pilotSeeds, settleWarmUp } from '../run/warm-up.js';
-import { chooseTimes, hasOpenTimes, hasOpenWarmUp, withEqualPeriods } from './horizon.js';
+import { withEqualPeriods } from './equal-periods.js';
+import { chooseTimes, hasOpenTimes, hasOpenWarmUp } from './horizon.js';
 import type { Procedure } from './trials.js';
 
 export type { Collector };
@@ -91,6 +92,7 @@ export async function* runVariants<V extends Point, C extends Collector>(
         const state = open.get(job.point);
         if (state === undefined) continue;
         const collector = collectorOf(job.point);
+        if (outcome.kind === 'finished') runner.budget?.charge(job.point.scenario, outcome.summary);
         collector.add(outcome);
         state.runs += 1;
         const isComplete = state.runs >= wantedOf(job.point);

@@ -10,8 +10,8 @@ import type { ExpectationResult, Result } from '../../analysis/results/result.js
 import { worst } from '../../analysis/verdict.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Setting } from '../../scenario/settings.js';
-import { earlierRun, timeSettings } from '../../scenario/timing.js';
-import { ceilingOf, FLOOR, workOf } from '../evaluate/budget.js';
+import { timeSettings } from '../../scenario/timing.js';
+import { addedWorkOf, ceilingOf, FLOOR } from '../evaluate/budget.js';
 import { operationsOf } from '../evaluate/evaluator.js';
 import { guardReasons, isAwaited, isFailure, type Outcome, verdictOfReason } from '../evaluate/reasons.js';
 import { laterPeriods } from './continuation.js';
@@ -44,8 +44,6 @@ export interface Decision extends Outcome {
   readonly settings: readonly Setting[];
   /** Whether some results are not those of the measured period, in which they had nothing to check. */
   readonly hasOtherResults: boolean;
-  /** The work of all runs after the first ones. */
-  readonly work: number;
 }
 
 interface Conclusion extends Required<Findings> {
@@ -61,20 +59,19 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
   const { hasFixedRuns, stopping, budget = Infinity } = question;
   const { scenario, evaluator } = first;
   if (scenario.timing === undefined || question.isReplay || !isComplete(first))
-    return decisionOf(question, first, ofPeriod(first, question, false), 0);
-  const workLeft = Math.min(ceilingOf(scenario), budget) - evaluator.runs.length * costOf(first);
+    return decisionOf(question, first, ofPeriod(first, question, false));
+  const workLeft = Math.min(budget, ceilingOf(scenario) - evaluator.runs.length * costOf(first));
   const inquiry = { ...question, isScreening: Boolean(hasFixedRuns || stopping?.isScreening), workLeft };
   let guards: readonly Reason[] = [];
   const found = yield* watched(examine(first, inquiry), (run, own) => {
-    const known = earlierRun(own, run.seed)?.duration ?? 0;
-    inquiry.workLeft -= workOf(own, run) * Math.max(0, 1 - known / own.duration);
+    inquiry.workLeft -= addedWorkOf(own, run);
     if (guards.length === 0) guards = guardReasons([run]);
   });
   const { shown, reasons } = found.end;
   // A check that a guard has stopped has not been passed.
   const stopped = guards.length > 0 &&
     !reasons.some(isFailure) && { end: { shown, reasons: [...guards, ...reasons] }, isCutShort: true };
-  return decisionOf(question, first, { ...found, ...stopped }, workLeft - inquiry.workLeft);
+  return decisionOf(question, first, { ...found, ...stopped });
 }
 
 const ofPeriod = (measured: Trial, question: Question, isCutShort: boolean): Conclusion => ({
@@ -110,7 +107,6 @@ function decisionOf(
   { scenario: stated }: Question,
   { scenario: { duration } }: Trial,
   { measured, followUp, results, end: { shown, reasons }, isCutShort }: Conclusion,
-  work: number,
 ): Decision {
   const isExtended = measured.scenario.duration > duration;
   // At other times, an expectation may have nothing to check. It then keeps its result from the measured period.
@@ -131,7 +127,6 @@ function decisionOf(
     shown,
     settings: shown === measured && !isExtended ? [] : timeSettings(stated, shown.scenario),
     hasOtherResults: results.length > 0,
-    work,
   };
 }
 

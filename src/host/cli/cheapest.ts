@@ -1,6 +1,8 @@
 /** `foretell size` with several `--vary` or with `--pods`: finds the cheapest design that meets the SLO. */
+
 import { sizingCsv } from '../../../reports/pages/csv.js';
 import { cheapestSummary } from '../../../reports/pages/search-pages.js';
+import { budgetOf, withBudget } from '../../experiment/evaluate/budget.js';
 import { withInputNotes } from '../../experiment/explain/uncertainty/notes.js';
 import { type GridAxis, numbersIn } from '../../experiment/search/cheapest/grid.js';
 import { cheapestAtEnd } from '../../experiment/search/cheapest/measured-inputs.js';
@@ -44,7 +46,8 @@ export async function sizeSeveral(
   const axes = plan?.axes ?? axesOf(search, varied);
   const home = homeOf(options.out, source.file);
   tryFolder(home);
-  const found = await withRunner(options, async (runner) => {
+  const found = await withRunner(options, async (host) => {
+    const runner = withBudget(host, budgetOf(loaded.scenario));
     const whole = { ...search, axes, varied, plan };
     const cheapest = await findCheapest(whole, runner);
     return cheapest && { ...cheapest, ...(await cheapestAtEnd(whole, cheapest, runner)) };

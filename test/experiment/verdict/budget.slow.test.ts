@@ -30,15 +30,15 @@ expect: [ mean(users) < ${bound} ]`);
 const RATE = 'clients.users.arrivals';
 
 test.each([
-  ['run', 1 + BUDGET.remedies, '20ms', {}],
-  ['run', 1 + BUDGET.remedies, '10ms', { advice: true }],
-  ['run', 1 + BUDGET.remedies, '20ms', { sensitivity: true }],
+  ['run', BUDGET, '20ms', {}],
+  ['run', BUDGET, '10ms', { advice: true }],
+  ['run', BUDGET, '20ms', { sensitivity: true }],
   ['compare', 2, '20ms', { set: ['nodes.api.params.threads=1000'] }],
-  ['sweep', BUDGET.sweep, '20ms', { set: ['nodes.api.params.threads=100,200,300,400,500,600'] }],
-  ['size', BUDGET.search, '20ms', { vary: ['nodes.api.params.cores=1..4'] }],
-  ['size', BUDGET.search, '20ms', { vary: ['nodes.api.params.cores=1..3', 'nodes.api.count=1..3'] }],
-  ['limit', BUDGET.search, '20ms', { vary: `${RATE}=poisson(10/s..90/s)` }],
-  ['report', 1 + BUDGET.remedies + BUDGET.search + BUDGET.failureModes, '20ms', {}],
+  ['sweep', BUDGET, '20ms', { set: ['nodes.api.params.threads=100,200,300,400,500,600'] }],
+  ['size', BUDGET, '20ms', { vary: ['nodes.api.params.cores=1..4'] }],
+  ['size', BUDGET, '20ms', { vary: ['nodes.api.params.cores=1..3', 'nodes.api.count=1..3'] }],
+  ['limit', BUDGET, '20ms', { vary: `${RATE}=poisson(10/s..90/s)` }],
+  ['report', 3 * BUDGET, '20ms', {}],
 ])('%s keeps to %i ceilings with a bound of %s and %j', async (command, ceilings, bound, options) => {
   const { events } = await build.countEvents(() => build.command(command, designOf(bound), options));
   expect(events).toBeLessThan(ceilings * EFFORT * CEILING.compiled);

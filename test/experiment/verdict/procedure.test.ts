@@ -85,23 +85,23 @@ function recordOf(
   };
 }
 
-function verdictOf(system: System, settings: Settings = {}, runs?: number, budget?: number) {
+function verdictOf(system: System, settings: Settings = {}, runs?: number, workLeft?: number) {
   const read = parsed(FILE, settings);
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  let work = 0;
   const decision = decidedBy(
-    (scenario, seed) => ({
-      kind: 'finished',
-      seed,
-      summary: recordOf(system, scenario, seed),
-      span: undefined,
-    }),
+    (scenario, seed) => {
+      const summary = recordOf(system, scenario, seed);
+      work += budget.addedWorkOf(scenario, summary);
+      return { kind: 'finished', seed, summary, span: undefined };
+    },
     read.scenario,
     runs,
     undefined,
-    budget,
+    workLeft,
   );
   const { warmUp, duration } = decision.shown.scenario;
-  return { ...decision, runs: decision.seeds.length, from: warmUp / SECOND, to: duration / SECOND };
+  return { ...decision, work, runs: decision.seeds.length, from: warmUp / SECOND, to: duration / SECOND };
 }
 
 describe('the floor', () => {
@@ -202,8 +202,9 @@ describe('a stock', () => {
       verdictOf({ ...leak, eventsPerSecond: 5000 }, {}, 1, work),
     );
     expect([small!.verdict, large!.verdict]).toEqual(['inconclusive', 'fail']);
-    expect(small!.work).toBeLessThan(1e6);
-    expect(large!.work).toBeGreaterThan(1e6);
+    // The measured period has 300,000 events.
+    expect(small!.work).toBeLessThan(1.3e6);
+    expect(large!.work).toBeGreaterThan(1.3e6);
   });
 
   test('is followed to its limit if that is within the ceiling, although twice the time is not', () => {

@@ -11,7 +11,18 @@ import { type Expectation, isMetric } from '../../../scenario/expectations/index
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
-import { ALLOWANCE, CEILING, ceilingOf, effortOf, RUN_OVERHEAD, SEEDS } from '../../evaluate/budget.js';
+import { CLOSE_SHARE } from '../../evaluate/boundary.js';
+import {
+  ALLOWANCE,
+  type Budgeted,
+  CEILING,
+  ceilingOf,
+  effortOf,
+  RUN_OVERHEAD,
+  SEEDS,
+  withShare,
+  workOf,
+} from '../../evaluate/budget.js';
 import type { Evaluator } from '../../evaluate/evaluator.js';
 import { isSystem } from '../../run/is-system.js';
 import type { Runner } from '../../run/runs.js';
@@ -42,7 +53,7 @@ interface SafetyChecks {
   runs(): number;
 }
 
-/** A search may do as much work as the sample of a verdict in the general engine, within these numbers of runs. */
+/** A search tries new changes for as much of its budget as a sample in the general engine may use, but within these numbers of runs. */
 const SEARCH_RUNS = { runsMin: 28, runsMax: 120 };
 /** The most seeds on which variants are compared. More than one is used only if one does not show the failure. */
 const SCREEN_SEEDS_MAX = 8;
@@ -69,10 +80,11 @@ export interface Failing extends Editable {
 export async function withAdvice(
   report: ReportData,
   design: Failing,
-  runner: Runner,
+  host: Runner,
   hunt: ShortHunt | undefined,
   isWanted: (candidate: Candidate) => boolean = () => true,
 ): Promise<ReportData> {
+  const runner = withShare(host, 1);
   const { result, detail, diagram } = report;
   const times = timesOfFailure(design.shown, result);
   const benchOf = (own: Editable, label: string) => createBench(own, label, runner, times);
@@ -206,18 +218,20 @@ interface Setup {
   readonly clues: Clues;
   readonly screen: Screen;
   readonly result: Result;
-  readonly runner: Runner;
+  readonly runner: Budgeted;
   readonly safety: SafetyChecks | undefined;
 }
 
 function trialsOf(setup: Setup): Trials {
   const { design, bench, clues, screen, result, runner, safety } = setup;
   const base = screen.base.observation;
-  const { events, seeds } = base;
+  const { seeds } = base;
   const { runsMin, runsMax } = SEARCH_RUNS;
   const effort = effortOf(clues.scenario);
-  const work = ALLOWANCE.sample * CEILING.general * effort;
-  const budget = Math.min(Math.max(1, effort) * runsMax * seeds.length, Math.max(runsMin, work / events));
+  const { budget } = runner;
+  const share = ALLOWANCE.sample * Math.min(budget.left, effort * CEILING.general);
+  const work = Math.max(share, runsMin * workOf(clues.scenario, base));
+  const runs = Math.max(1, effort) * runsMax * seeds.length;
   const expectations = checkedIn(clues.scenario, result);
   // A growing backlog leaves bounds undecided that it does not affect. Their metrics say nothing about a remedy.
   const missed = clues.failed.filter((i) => usedBy(expectations[i]!) > 1);
@@ -268,8 +282,8 @@ function trialsOf(setup: Setup): Trials {
           return tested !== undefined && tested.shortfall === undefined;
         },
       }),
-    runs: () => bench.runs + bench.followUps.runs + (safety?.runs() ?? 0),
-    spent: () => bench.work / budget + bench.followUps.events / work,
+    runs: () => budget.runs + (safety?.runs() ?? 0),
+    spent: () => Math.max(budget.spent / work, bench.wholeRuns / runs),
     isStopped: () => runner.stopped,
   };
   return trials;
@@ -293,9 +307,7 @@ const isClose = ({ reason }: ExpectationResult): boolean => reason?.kind === 'cl
 const affordableRuns = ({ clues, screen }: Setup): number =>
   Math.min(
     SEEDS.max,
-    Math.floor(
-      (ALLOWANCE.close * ceilingOf(clues.scenario)) / (screen.base.observation.events + RUN_OVERHEAD),
-    ),
+    Math.floor((CLOSE_SHARE * ceilingOf(clues.scenario)) / (screen.base.observation.events + RUN_OVERHEAD)),
   );
 
 /** The stopping rule of `foretell run`, with fewer runs at most, but enough that the failure would have recurred several times. */

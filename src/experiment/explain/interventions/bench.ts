@@ -5,7 +5,6 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { ifMistake, type LoadedScenario } from '../../../scenario/source.js';
 import { isMovable, withShortened, withTimes } from '../../../scenario/timing.js';
-import { budgetOf, workOf } from '../../evaluate/budget.js';
 import { createEvaluator, type Evaluator } from '../../evaluate/evaluator.js';
 import { addsRuns } from '../../evaluate/stopping.js';
 import { theoryOf } from '../../predict/theory.js';
@@ -14,7 +13,7 @@ import type { Progress, Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';
 import { needsPilots } from '../../run/warm-up.js';
 import { hasOpenTimes, hasOpenWarmUp } from '../../verdict/horizon.js';
-import { checking, type Procedure, watched } from '../../verdict/trials.js';
+import { checking } from '../../verdict/trials.js';
 import { runProcedure, runVariant, runVariants, withChosenTimes } from '../../verdict/variants.js';
 import { type Decision, decide } from '../../verdict/verdict.js';
 import type { Editable } from './candidate.js';
@@ -44,14 +43,7 @@ export interface Bench {
   /** The number of observed runs of changed scenarios so far. */
   readonly runs: number;
   /** The same, with a run that was stopped early as a part of one. */
-  readonly work: number;
-  /** What verdicts have needed beyond their measured periods. */
-  readonly followUps: Readonly<Effort>;
-}
-
-interface Effort {
-  runs: number;
-  events: number;
+  readonly wholeRuns: number;
 }
 
 /** A change can multiply the work of a run, as a very short heartbeat does. Such a run is stopped, and counts as failed. */
@@ -77,11 +69,8 @@ export function createBench(
   shown?: Scenario,
 ): Bench {
   const load = loaderOf({ source, settings }, shown);
-  const followUps = { runs: 0, events: 0 };
   let runs = 0;
-  let work = 0;
-  /** The work of all observed runs, as budgets count it. */
-  let observed = 0;
+  let wholeRuns = 0;
   let eventsMax = Infinity;
   const pointOf = (changes: readonly Setting[], index: number, isLimited: boolean) => {
     const { scenario, models, modelFiles } = load(changes)!;
@@ -111,9 +100,8 @@ export function createBench(
     for await (const { variant, collector, isComplete } of runVariants(plan, runner)) {
       const isChanged = variants[variant.index]!.length > 0;
       runs += Number(isChanged);
-      observed += workOf(variant.scenario, collector.evaluator.runs.at(-1) ?? { events: 0 });
       if (isChanged)
-        work += Math.min(
+        wholeRuns += Math.min(
           1,
           (collector.evaluator.runs.at(-1)?.endedAt ?? Infinity) / variant.scenario.duration,
         );
@@ -132,18 +120,17 @@ export function createBench(
     decide(changes, seeds, wanted) {
       const stated = { ...source.loadAgain([...settings, ...changes]), name: source.file };
       const collect = (point: Point) => collectorOf(point, seeds.length, wanted);
-      const budget = budgetOf('remedies', stated.scenario) - observed - workOf(stated.scenario, followUps);
-      const question = { ...stated, hasFixedRuns: !addsRuns(stated.scenario), budget };
+      const question = { ...stated, hasFixedRuns: !addsRuns(stated.scenario) };
       return runVariant(stated, { seeds, collect, isPart: true, progress }, runner)
         .then(
           (measured) =>
-            measured && runProcedure(counted(decide(question, measured), followUps), stated, runner),
+            measured &&
+            runProcedure(decide({ ...question, budget: runner.budget?.left }, measured), stated, runner),
         )
         .catch(ifMistake(undefined));
     },
-    followUps,
-    get work() {
-      return work;
+    get wholeRuns() {
+      return wholeRuns;
     },
     get runs() {
       return runs;
@@ -208,12 +195,6 @@ function atTimesOf(shown: Scenario | undefined, variant: LoadedScenario, isChang
   const own = { ...timing, earlier, timers: scenario.timing!.timers };
   return { ...variant, scenario: checking(withTimes(scenario, times, own), expect) };
 }
-
-const counted = <T>(procedure: Procedure<T>, effort: Effort): Procedure<T> =>
-  watched(procedure, ({ events }) => {
-    effort.runs += 1;
-    effort.events += events;
-  });
 
 function collectorOf(
   { scenario, models }: Point,

@@ -18,7 +18,7 @@ import type { Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';
 import { isProvisional } from '../size/decide.js';
 import type { EvidenceOptions } from '../size/evidence.js';
-import { evidenceFor, sampleWorkOf } from '../size/evidence.js';
+import { evidenceFor } from '../size/evidence.js';
 import {
   assumedAround,
   decidingBound,
@@ -62,7 +62,7 @@ export async function findCheapest(
 
   const designs = plan?.designs ?? designsOf(source, fixed, axes);
   const search = createDesignSearch<DesignTrial>(designs, saferOf, plan?.prior);
-  const { run, decide, end } = createValueRuns(
+  const { end, ...valueRuns } = createValueRuns(
     file,
     base,
     (index) => designName(axes, designs[index]!),
@@ -70,9 +70,8 @@ export async function findCheapest(
   );
   const trials: DesignTrial[] = [];
   const hasStatedRuns = request.runs !== undefined;
-  const evaluation = { seeds, confidence, hasStatedRuns, isCostApart: true, run, decide };
+  const evaluation = { seeds, confidence, hasStatedRuns, isCostApart: true, ...valueRuns };
   const loadsOf = (scenario: Scenario) => theoryOf(scenario, base.models, []).loads;
-  let work = 0;
   const testLosses: TestLosses = async (design, more, isFinal) => {
     const value = { number: designs.indexOf(design), tried: trials.length };
     const all: DesignTrial[] = [];
@@ -84,9 +83,8 @@ export async function findCheapest(
           ...settingsOf(axes, designs[index]!.at),
           ...more,
         ]).scenario;
-      const tried = await testedUntil(isFinal, value, { ...evaluation, scenarioAt, loadsOf }, work);
+      const tried = await testedUntil(isFinal, value, { ...evaluation, scenarioAt, loadsOf });
       if (tried === undefined) return undefined;
-      work += sampleWorkOf(tried) + (tried.followUpWork ?? 0);
       const surcharge = plan?.surchargeOf([...settingsOf(axes, design.at), ...more], tried.evaluation) ?? 0;
       all.push(trialOf(design, tried, loss, surcharge));
       if (tried.evaluation.verdict === 'fail') break;
@@ -135,9 +133,13 @@ async function testedUntil(
   isFinal: (measured: TestedValue) => boolean,
   position: Position,
   options: EvidenceOptions,
-  work: number,
 ) {
-  const state = { isMisled: false, isCostly: false, runsToHold: 0, work };
+  const state = {
+    isMisled: false,
+    isCostly: false,
+    runsToHold: 0,
+    workLeft: options.budget?.left ?? Infinity,
+  };
   for await (const each of evidenceFor(position, DESIGN_WORTH, options, state)) {
     const lacksTime =
       each.evaluation.verdict === 'inconclusive' && each.probe.runs >= SEEDS.min && isProvisional(each);

@@ -14,13 +14,13 @@ import { ifMistake, type LoadedScenario, type ScenarioFile } from '../../../scen
 import { withTimes } from '../../../scenario/timing.js';
 import { slowestTimerOf } from '../../collapse/triggers.js';
 import { assumedIn } from '../../evaluate/assumed.js';
-import { budgetOf, SEEDS } from '../../evaluate/budget.js';
+import { budgetOf, SEEDS, withBudget, withShare } from '../../evaluate/budget.js';
 import { addsRuns } from '../../evaluate/stopping.js';
 import { type SeedOptions, seedsRequested } from '../../evaluate/until-ci.js';
 import { periodOf } from '../../explain/aggregate.js';
 import type { Point } from '../../run/job.js';
 import { loadOf } from '../../run/load.js';
-import type { Runner } from '../../run/runs.js';
+import type { Budget, Runner } from '../../run/runs.js';
 import { runCommand, settingText } from '../../run/seeds.js';
 import { seedsOf } from '../../run/simulate.js';
 import { chooseTimes } from '../../verdict/horizon.js';
@@ -89,12 +89,11 @@ export async function runFailureModes(
     ...(missedAnyway.length > 0 && { missedAnyway }),
     missing: modes.flatMap((mode) => (found.has(mode) ? [] : mode.text)),
   });
-  const waiting = modes.values();
+  const whole = withBudget(shared, budgetOf(base.scenario));
+  const waiting = modes.map((mode) => [mode, withShare(whole, 1 / modes.length)] as const).values();
   const work = async () => {
-    for (const mode of waiting) {
-      const row = runner.stopped
-        ? undefined
-        : await runMode(mode, 1 / modes.length, study, base, missedAnyway, shared);
+    for (const [mode, own] of waiting) {
+      const row = runner.stopped ? undefined : await runMode(mode, study, base, missedAnyway, own);
       if (row === undefined) continue;
       found.set(mode, row);
       onMode?.(soFar());
@@ -180,10 +179,8 @@ async function lengthOf(
   );
 }
 
-/** @param share the fraction of the budget of all modes that this one may use */
 async function runMode(
   mode: Mode,
-  share: number,
   study: FailureStudy,
   base: LoadedScenario,
   missedAnyway: readonly string[],
@@ -194,7 +191,7 @@ async function runMode(
   const point = pointOf(study, mode, settings);
   const hasFixedRuns = study.runs !== undefined || !addsRuns(point.scenario);
   const seeds = seedsRequested(hasFixedRuns ? study : { ...study, runs: RUNS_MAX }, point.scenario);
-  const budget = share * budgetOf('failureModes', point.scenario);
+  const { budget } = runner;
   const found = await runProcedure(examine(point, seeds, { hasFixedRuns, budget }), point, runner);
   if (found === undefined || found.runs.length === 0) return undefined;
   const { scenario, decision, runs } = found;
@@ -224,10 +221,10 @@ async function runMode(
 function* examine(
   { scenario: stated, models }: Point,
   seeds: readonly string[],
-  question: Pick<Question, 'hasFixedRuns' | 'budget'>,
+  { hasFixedRuns = false, budget }: Pick<Question, 'hasFixedRuns'> & { readonly budget?: Budget | undefined },
 ): Procedure<{ readonly scenario: Scenario; readonly decision: Decision; readonly runs: Runs }> {
   const scenario = yield* chooseTimes(stated, models);
-  const measured = yield* trialOf(scenario, models, seeds, question.hasFixedRuns ? undefined : STOPPING);
+  const measured = yield* trialOf(scenario, models, seeds, hasFixedRuns ? undefined : STOPPING);
   const collector = collect();
   yield {
     scenario,
@@ -237,7 +234,10 @@ function* examine(
   return {
     scenario,
     runs: collector.values,
-    decision: yield* decide({ ...question, scenario: stated, models, stopping: STOPPING }, measured),
+    decision: yield* decide(
+      { hasFixedRuns, budget: budget?.left, scenario: stated, models, stopping: STOPPING },
+      measured,
+    ),
   };
 }
 

@@ -21,6 +21,8 @@ export interface AtLimit {
   readonly load: Load;
   /** The merged metrics of the runs at the limit. */
   readonly metrics: Metrics;
+  /** The mean work of those runs. */
+  readonly work: number;
   /** The period of those runs, if the file states none. */
   readonly period?: RunPeriod | undefined;
   readonly seed: string;
@@ -31,6 +33,8 @@ export interface Laboratory extends Pick<AtLimit, 'source' | 'seed'> {
   readonly load: number;
   readonly stated: number;
   readonly runner: Runner;
+  /** The number of operations for which the budget suffices. */
+  readonly affordable: number;
   /** The scenarios that repeat the results, by file name. */
   readonly replays: ReadonlyMap<string, Scenario>;
   rounded(load: number): number;
@@ -55,6 +59,10 @@ export function createLaboratory(limit: AtLimit, load: number, stated: number, r
     load,
     stated,
     runner,
+    affordable:
+      (Math.max(0, runner.budget?.left ?? Infinity) * rateIn(metrics) * metrics.duration) /
+      SECOND /
+      limit.work,
     replays,
     settingsAt,
     rounded: (at) => (limit.load.unit === 'count' ? Math.ceil(at) : Number(at.toPrecision(2))),

@@ -16,11 +16,13 @@ import { accepts, ifMistake, type LoadedScenario, sweepOf } from '../../../scena
 import { dailyIn, rateRange, totalRate } from '../../../scenario/time-of-day.js';
 import { isListener } from '../../../sim/workload/client-group.js';
 import { isResized } from '../../collapse/triggers.js';
+import { withShare } from '../../evaluate/budget.js';
 import { goodputOf, totalOf } from '../../evaluate/goodput.js';
 import { resourcesOf } from '../../explain/utilisation.js';
 import { changeOf } from '../../run/constant-load.js';
 import { burstOf, type Load, loadOf } from '../../run/load.js';
 import { inAdvance, type Runner } from '../../run/runs.js';
+import { costOf } from '../../verdict/trials.js';
 import { type Axis, axisNear, axisOf, loadAxis, sessionsAxis } from '../size/axis.js';
 import { bottleneckOf } from '../size/bottleneck.js';
 import { type CurveMeasurement, curveAt, loadsAround, valuesAround } from '../size/curve.js';
@@ -139,7 +141,8 @@ async function explained(
   // If many loads are inconclusive, the nearest failure says nothing about the limit.
   const isKnown =
     !ofLoad || chosen === undefined || result.nextCheaper?.verdict === 'fail' || isBracketed(result);
-  const addBottleneck = async () => isKnown && add(await bottleneckOf(sizing, sized, runner));
+  const [ofBottleneck, ofStability] = [withShare(runner, 1 / 2), withShare(runner, 1 / 2)];
+  const addBottleneck = async () => isKnown && add(await bottleneckOf(sizing, sized, ofBottleneck));
   // The triggers need a load that the design sustains indefinitely.
   if (!chosen || result.burst_s !== undefined || !load || !held || sized.interrupted)
     return addBottleneck().then(current);
@@ -148,12 +151,13 @@ async function explained(
     settings,
     load: held,
     metrics: chosen.evaluation.metrics,
+    work: costOf(chosen.evaluation.trial),
     period: result.answer!.period,
     seed: result.seeds[0]!,
   };
   // A search that has found no limit ends at a load that is arbitrary, and costly to simulate.
   const tested = isKnown ? held.stated : Math.min(held.stated, load.stated);
-  const lab = createLaboratory(atLimit, tested, load.stated, runner);
+  const lab = createLaboratory(atLimit, tested, load.stated, ofStability);
   const groups = result.resources.map(({ group }) => group);
   const parts = stabilityOf(lab, groups, sizing.request);
   // Both studies make one run at a time, so they can share the threads.

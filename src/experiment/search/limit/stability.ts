@@ -28,8 +28,8 @@ export interface StabilityRequest {
   readonly meanTime?: boolean;
 }
 
-/** The operations of all trials, unless one shows a collapse: a multiple of those in a run, within a range. */
-const BUDGET = { runs: 8, min: 36_000, max: 130_000 };
+/** The operations of all trials, unless one shows a collapse: a multiple of those in a run, within a range, and within the budget. */
+const OPERATIONS = { runs: 8, min: 36_000, max: 130_000 };
 const TRIGGERS = { min: 2, max: 4, operationsMin: 1500 };
 /** The load that ends a collapse is found among this many equal steps up to the tested load. */
 const SHED_STEPS = 48;
@@ -49,7 +49,7 @@ export async function* stabilityOf(
 ): AsyncGenerator<Stability, void, void> {
   const design = lab.designAt(lab.load);
   const triggers = triggersOf(design, busiest);
-  const { planned, spare } = planOf(design, triggers);
+  const { planned, spare } = planOf(design, triggers, lab.affordable);
   const tested: Examined[] = [];
   for (const trial of planned) {
     const found = await lab.run(design, examine(design, trial, request.margin ? undefined : spare));
@@ -84,10 +84,11 @@ const cheapestFor = (design: Design, found: Trial): Trial =>
   found.repeat === undefined ? trialOf(design, found.trigger, TRIGGERS.operationsMin, found.size) : found;
 
 /** Divides the budget among the first triggers. `spare` is the number of operations that remain for each. */
-function planOf(design: Design, triggers: ReturnType<typeof triggersOf>) {
+function planOf(design: Design, triggers: ReturnType<typeof triggersOf>, affordableOperations: number) {
   const { scenario, rate } = design;
   const operationsIn = (time: number) => (rate * time) / SECOND;
-  const budget = Math.min(BUDGET.max, Math.max(BUDGET.min, BUDGET.runs * operationsIn(scenario.duration)));
+  const wanted = Math.max(OPERATIONS.min, OPERATIONS.runs * operationsIn(scenario.duration));
+  const budget = Math.min(wanted, OPERATIONS.max, affordableOperations);
   const costOf = (trial: Trial) => operationsIn(periodOf(scenario, trial).over + trial.size + trial.after);
   const least = Math.max(TRIGGERS.operationsMin, operationsIn(shortestSizeOf(scenario)));
   const affordable = Math.floor(budget / (TRIAL_COST * least + operationsIn(scenario.warmUp)));

@@ -21,16 +21,16 @@ import { extended, type Move, settingsOf } from '../../explain/interventions/sea
 import type { Runner } from '../../run/runs.js';
 import { createGauge, differenceOf, type Gauge, NO_METRIC } from './gauge.js';
 
-/** The numbers of changes that are screened and measured, of seeds for each, and of runs after which no test begins. */
-const SMALL_BUDGET = { screened: 16, measured: 4, seeds: 4, seedsMax: 8, runs: 55 };
-const LARGE_BUDGET = { screened: 32, measured: 6, seeds: 8, seedsMax: 24, runs: 150 };
-/** A scenario with at most this many events in a run gets the large budget. */
+/** The numbers of changes that are screened and measured, and of seeds for each. */
+const SMALL_SAMPLE = { screened: 16, measured: 4, seeds: 4, seedsMax: 8 };
+const LARGE_SAMPLE = { screened: 32, measured: 6, seeds: 8, seedsMax: 24 };
+/** A scenario with at most this many events in a run gets the large sample. */
 const CHEAP_EVENTS_MAX = 100_000;
 /** A smaller relative change of a metric is negligible. */
 const NEGLIGIBLE = 0.02;
 
 interface Study extends Gauge {
-  readonly budget: typeof SMALL_BUDGET;
+  readonly sample: typeof SMALL_SAMPLE;
   /** The unchanged design, on the seed that screens changes and on the first fresh seeds. */
   readonly screen: Observation;
   readonly base: Observation;
@@ -47,7 +47,7 @@ export async function sensitivityOfRun(
   const study = gauge && (await studyOf(gauge, detail.seed));
   const interrupted = 'The search was interrupted';
   if (!study) return { gains: [], savings: [], runs: 0, notes: [gauge ? interrupted : NO_METRIC] };
-  const { bench, index, screen, budget } = study;
+  const { bench, index, screen } = study;
   const priorityOf = priorityIn({ ...cluesOf(bench.load([])!, report), failed: [index] }, screen);
   const candidates = candidatesOf(design).filter(({ factor }) => factor.role !== 'environment');
   const likeliest = candidates.toSorted((a, b) => priorityOf(b) - priorityOf(a));
@@ -59,14 +59,16 @@ export async function sensitivityOfRun(
     .filter(({ factor, direction }) => canSave && factor.role === 'hardware' && direction === 'less')
     .sort((a, b) => costOf(b) - costOf(a));
   const savings: Remedy[] = [];
-  while (open.length > 0 && bench.runs < budget.runs) savings.push(...(await savingOf(open.shift()!, study)));
+  while (open.length > 0 && (runner.budget?.left ?? Infinity) > 0)
+    savings.push(...(await savingOf(open.shift()!, study)));
   savings.sort((a, b) => a.givesUp.length - b.givesUp.length || (a.cost?.after ?? 0) - (b.cost?.after ?? 0));
   const { name, unit, better, missing } = screen.expectations[index]!.metric!;
   const notes = [
     runner.stopped && interrupted,
     missing === 'too few' && `One run has too few operations to measure ${name}; raise the duration`,
     !canSave && 'Spare capacity is sought only in a design that has bounds and passes',
-    open.length > 0 && `No runs were left to reduce ${open.map(({ factor }) => factor.subject).join(', ')}`,
+    open.length > 0 &&
+      `The budget of work was spent before the search could reduce ${open.map(({ factor }) => factor.subject).join(', ')}`,
   ].filter((note) => note !== false);
   const bound = subject && { bound: subject.bound };
   return { metric: { name, unit, better }, ...bound, gains, savings, runs: bench.runs, notes };
@@ -81,18 +83,18 @@ function subjectIn(expectations: readonly ExpectationResult[]): ExpectationResul
 
 async function studyOf(gauge: Gauge, seed: string): Promise<Study | undefined> {
   const [screen] = await gauge.bench.observe([[]], [seed]);
-  const budget = screen && screen.events <= CHEAP_EVENTS_MAX ? LARGE_BUDGET : SMALL_BUDGET;
-  const [base] = await gauge.bench.observe([[]], freshSeeds(budget.seeds));
-  return screen && base && { ...gauge, budget, screen, base };
+  const sample = screen && screen.events <= CHEAP_EVENTS_MAX ? LARGE_SAMPLE : SMALL_SAMPLE;
+  const [base] = await gauge.bench.observe([[]], freshSeeds(sample.seeds));
+  return screen && base && { ...gauge, sample, screen, base };
 }
 
 async function gainsOf(candidates: readonly Candidate[], study: Study): Promise<Gain[]> {
-  const { bench, budget, screen, base, read, index } = study;
+  const { bench, sample, screen, base, read, index } = study;
   const doubled = candidates
-    .slice(0, budget.screened)
+    .slice(0, sample.screened)
     .map((each) => extended([], each, { accepts: (changes) => bench.load(changes) !== undefined }, 2))
     .filter((moves) => moves !== undefined);
-  const best = (await improving(doubled, screen, study)).slice(0, budget.measured).map(({ moves }) => moves);
+  const best = (await improving(doubled, screen, study)).slice(0, sample.measured).map(({ moves }) => moves);
   const isLowerBetter = base.expectations[index]!.metric!.better === 'lower';
   return (await improving(best, base, study)).flatMap(({ moves, after }) => {
     const [low, high] = isLowerBetter ? [after, base] : [base, after];
@@ -128,7 +130,7 @@ function keepsMargins(before: Observation, after: Observation | undefined): bool
 
 /** Finds the least hardware. One seed can make that too little, so the next size also gets a chance on fresh seeds. */
 async function savingOf(candidate: Candidate, study: Study): Promise<Remedy[]> {
-  const { bench, budget, screen, base } = study;
+  const { bench, sample, screen, base } = study;
   const sizes = candidate.steps.map((_, step) => [{ candidate, step }]);
   const valid = sizes.filter((moves) => bench.load(settingsOf(moves)));
   const beyond = valid.length + 1;
@@ -146,8 +148,8 @@ async function savingOf(candidate: Candidate, study: Study): Promise<Remedy[]> {
   );
   const passing = crossing!.answer!;
   for (const moves of valid.slice(0, passing).slice(-2).reverse()) {
-    const [after] = await bench.observe([settingsOf(moves)], freshSeeds(budget.seedsMax), ({ wanted }) =>
-      Math.max(budget.seeds, wanted),
+    const [after] = await bench.observe([settingsOf(moves)], freshSeeds(sample.seedsMax), ({ wanted }) =>
+      Math.max(sample.seeds, wanted),
     );
     const costsMore = (after?.cost?.value ?? 0) > (1 + NEGLIGIBLE) * (base.cost?.value ?? 0);
     if (after?.verdict === 'pass' && keepsMargins(base, after) && !costsMore)

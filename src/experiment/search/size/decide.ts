@@ -77,7 +77,6 @@ export async function decideValue(
     evaluation,
     probe,
     followUp,
-    followUpWork: decision.work,
     ...(Math.min(...excesses) < 0 && Math.max(...excesses) === Infinity && side && { isOverturned: true }),
     times: [...value.times, ...settings],
     ...(!isElsewhere(decision) && { duration: shown.scenario.duration }),

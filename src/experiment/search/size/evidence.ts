@@ -4,8 +4,10 @@ import { isCloseCall } from '../../../analysis/results/reason-kinds.js';
 import type { ByEffort } from '../../../analysis/stats/crossing/fit.js';
 import { sumOf } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { ALLOWANCE, budgetOf, ceilingOf, FLOOR, RUN_OVERHEAD, SEEDS, workOf } from '../../evaluate/budget.js';
+import { CLOSE_SHARE } from '../../evaluate/boundary.js';
+import { ALLOWANCE, ceilingOf, FLOOR, RUN_OVERHEAD, SEEDS, workOf } from '../../evaluate/budget.js';
 import type { StatedQueue } from '../../evaluate/steadiness/station.js';
+import type { Budget } from '../../run/runs.js';
 import { needsPilots } from '../../run/warm-up.js';
 import { hasOpenTimes } from '../../verdict/horizon.js';
 import { costOf, isComplete, seedsForPass, type Trial } from '../../verdict/trials.js';
@@ -22,6 +24,8 @@ export interface EvidenceOptions extends Omit<SizeEvaluatorOptions, 'loads'> {
   /** Builds the scenario for a value, with the bounds as expectations. */
   readonly scenarioAt: (number: number) => Scenario;
   readonly run: RunValue;
+  /** The budget to which `run` and `decide` charge their runs. */
+  readonly budget?: Pick<Budget, 'left'> | undefined;
   /** Without it, the verdicts of the measured period are final. */
   readonly decide?: Decide;
   /** Returns the loads of a scenario's stations, where the scenario states them; see `steadiness.ts`. */
@@ -35,8 +39,8 @@ interface SearchState {
   readonly isCostly: boolean;
   /** Fewer runs have been seen to hide a failure, so they are no sign that a value holds. */
   readonly runsToHold: number;
-  /** The work of all values before this round. */
-  readonly work: number;
+  /** What was left of the budget before this round. Its values run side by side. */
+  readonly workLeft: number;
 }
 
 /** The most by which the worth of a close value raises its budget. */
@@ -69,9 +73,8 @@ export async function* evidenceFor(
   const { number } = position;
   const stated = options.scenarioAt(number);
   const { isMisled } = state;
-  const left = () => budgetOf('search', stated) - state.work;
-  const shareOf = (part: number) => Math.min(part * ceilingOf(stated), ALLOWANCE.sample * left());
-  const work = shareOf(ALLOWANCE.close * Math.min(worth, WORTH_MAX));
+  const shareOf = (part: number) => Math.min(part * ceilingOf(stated), ALLOWANCE.sample * state.workLeft);
+  const work = shareOf(CLOSE_SHARE * Math.min(worth, WORTH_MAX));
   const earlier = new Map<number, number>();
   const testedOf = (
     evaluation: SizeEvaluation,
@@ -109,7 +112,7 @@ export async function* evidenceFor(
       (runs < SEEDS.min && (isMisled || !isCostly(trial))) ||
       (runs < state.runsToHold && tested.probe.excess < 0);
     const limits = {
-      budget: left() + runs * costOf(trial),
+      budget: state.workLeft,
       sampleWork: isClose && verdict !== 'pass' ? work : undefined,
     };
     if (isMisled && runs <= SEEDS.min && (isLast || !isEarly) && isProvisional(tested)) {

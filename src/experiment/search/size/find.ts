@@ -39,14 +39,16 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
   const values = new Map<number, { readonly stages: ReturnType<typeof evidenceFor>; tested: TestedValue }>();
   const tried = () => Array.from(values.values(), ({ tested }) => tested);
   const fineness = Math.max(1, PRECISION / (range.precision || PRECISION));
-  const state = { isMisled: false, isCostly: false, runsToHold: 0, work: 0 };
+  const { budget = { left: Infinity } } = options;
+  const { left: work } = budget;
+  const state = { isMisled: false, isCostly: false, runsToHold: 0, workLeft: work };
   let refuted = 0;
   const problem: Problem = {
     range,
     goal,
     goalByDefault,
     probes: () => tried().map((each) => probeOf(each, tried(), options)),
-    spent: () => spentOn(tried()) / (fineness * fineness),
+    spent: () => spentOn(tried(), work) / (fineness * fineness),
     isEndless: () => options.isEndless?.(tried()) === true,
     areOpposed: (low, high) =>
       areOpposed(values.get(low)!.tested.evaluation, values.get(high)!.tested.evaluation),
@@ -67,12 +69,8 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
     const failed = done.filter(({ tested }) =>
       isRefuted(values.get(tested.number)?.tested.probe, tested.probe),
     );
-    for (const each of done) {
-      const before = values.get(each.tested.number)?.tested;
-      state.work += sampleWorkOf(each.tested) - (before ? sampleWorkOf(before) : 0);
-      state.work += each.tested.followUpWork ?? 0;
-      values.set(each.tested.number, each);
-    }
+    for (const each of done) values.set(each.tested.number, each);
+    state.workLeft = budget.left;
     if (done.length < round.length) return reported(crossingSoFar(problem), tried(), options, true);
     for (const { tested } of done) if (tested.probe.excess < 0) options.onPass?.(tested);
     state.isCostly ||= done.some(({ tested }) => isCostly(tested.evaluation.trial));
@@ -97,13 +95,13 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
 const isRefuted = (before: Probe | undefined, { excess, side, runs }: Probe): boolean =>
   before !== undefined && before.excess < 0 && before.runs < runs && excess === Infinity && side === 'fail';
 
-/** The share of a search's budget that these values have used. */
-function spentOn(tried: readonly TestedValue[]): number {
+/** The share that these values have used of the work for narrowing the interval. That is as much as one sample may use. */
+function spentOn(tried: readonly TestedValue[], work: number): number {
   const first = tried.find((each) => sampleWorkOf(each) > 0)?.evaluation.trial;
   if (first === undefined) return 0;
   return (
     sumOf(tried, sampleWorkOf) /
-    Math.max(ALLOWANCE.sample * ceilingOf(first.scenario), RUNS_MIN * costOf(first))
+    Math.max(ALLOWANCE.sample * Math.min(work, ceilingOf(first.scenario)), RUNS_MIN * costOf(first))
   );
 }
 

@@ -55,8 +55,6 @@ export interface TestedValue {
   readonly times: readonly Setting[];
   /** Set once the verdict is that of `foretell run`. */
   readonly followUp?: FollowUp;
-  /** The work that this has taken beyond the runs of the measured period. */
-  readonly followUpWork?: number;
   /** The duration of each run in ns. It exceeds `requestedDuration` if the runs were lengthened. */
   readonly duration: number;
   readonly requestedDuration: number;

@@ -97,7 +97,7 @@ export async function runSizing(
 
   const { parameter, describe } = axis;
   const nameOf = (number: number) => `${parameter.path}=${describe(number).text}`;
-  const { run, decide, end } = createValueRuns(file, base, nameOf, runner);
+  const { end, ...valueRuns } = createValueRuns(file, base, nameOf, runner);
   const estimated = await saturationWhenResized(parameter, base.scenario, base.models).catch(
     ifMistake(undefined),
   );
@@ -114,8 +114,7 @@ export async function runSizing(
       withVariedFaultsPinned(source.loadAgain([...fixed, ...axis.settingsAt(number)]).scenario, [
         parameter.path,
       ]),
-    run,
-    decide,
+    ...valueRuns,
     saturationOf: (value) => estimated ?? saturationOf(parameter, value.evaluation.trial.scenario, value),
     loadsOf: (at) => theoryOf(at, base.models, []).loads,
     describe,

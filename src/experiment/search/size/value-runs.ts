@@ -51,5 +51,5 @@ export function createValueRuns(
       { ...loaded, name: `${file}: ${nameOf(number)}` },
       runner,
     );
-  return { run, decide: decideAt, end: whole.end };
+  return { run, decide: decideAt, budget: runner.budget, end: whole.end };
 }

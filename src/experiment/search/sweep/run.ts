@@ -6,7 +6,7 @@ import { numbersFrom } from '../../../kernel/collect.js';
 import { quoted } from '../../../kernel/text.js';
 import { MILLISECOND } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { budgetOf, ceilingOf, GROWTH } from '../../evaluate/budget.js';
+import { budgetOf, ceilingOf, GROWTH, withShare } from '../../evaluate/budget.js';
 import { ROW_QUANTILES } from '../../evaluate/statistics/statistics.js';
 import { precisionNote, seedsText } from '../../evaluate/until-ci.js';
 import { trafficOf } from '../../explain/traffic.js';
@@ -14,7 +14,9 @@ import { theoryOf } from '../../predict/theory.js';
 import type { Point } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
 import { flagsText, runCommand, settingText } from '../../run/seeds.js';
-import { hasOpenTimes, withEqualPeriods } from '../../verdict/horizon.js';
+import { withEqualPeriods } from '../../verdict/equal-periods.js';
+import { hasOpenTimes } from '../../verdict/horizon.js';
+import { costOf } from '../../verdict/trials.js';
 import { runVariant, runVariants, withChosenTimes } from '../../verdict/variants.js';
 import { describePoint, sweepResult } from '../sweep.js';
 import { decideVariant, hasSettled, withPeriod } from '../variant-verdict.js';
@@ -38,10 +40,14 @@ export interface PointStore extends Iterable<SweepPoint> {
 export async function runSweep(
   plan: SweepPlan,
   store: PointStore,
-  runner: Runner,
+  host: Runner,
 ): Promise<SweepResult | undefined> {
   const { file, parameters, size, followed } = plan;
+  const runner = withShare(host, 1);
   const timed = await commonTimes(plan, runner);
+  // Equal shares make the result of a point independent of the others, which `--resume` needs.
+  const pilots = runner.budget.spent;
+  const shareOf = (scenario: Scenario) => (budgetOf(scenario) - pilots) / size;
   for (let index = 0; index < size && !runner.stopped;) {
     const batch: GridPoint[] = [];
     for (; index < size && batch.length < POINTS_HELD; index++) {
@@ -56,7 +62,7 @@ export async function runSweep(
         name: `${file}: ${describePoint(parameters, point.at)}`,
       });
     }
-    if (batch.length > 0) await runPoints(batch, plan, store, runner);
+    if (batch.length > 0) await runPoints(batch, plan, shareOf, store, runner);
   }
   if (store.size < size)
     runner.report(
@@ -85,6 +91,7 @@ async function commonTimes({ file, size, point }: SweepPlan, runner: Runner): Pr
 async function runPoints(
   variants: readonly GridPoint[],
   { file, size, seeds, untilCi, addsRuns, swept, parameters }: SweepPlan,
+  shareOf: (scenario: Scenario) => number,
   store: PointStore,
   runner: Runner,
 ): Promise<void> {
@@ -115,7 +122,10 @@ async function runPoints(
       collector.trial,
       varied,
       runner,
-      { budget: budgetOf('sweep', variant.scenario) / size, sampleWork: workOf(variant.scenario) },
+      {
+        budget: shareOf(variant.scenario) - runs * costOf(collector.trial),
+        sampleWork: workOf(variant.scenario),
+      },
     );
     const shown = hasSettled(collector.trial, decision)
       ? await runVariant(

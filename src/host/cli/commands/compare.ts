@@ -9,6 +9,7 @@ import { comparisonSummary } from '../../../../reports/pages/comparison-page.js'
 import { comparisonCsv } from '../../../../reports/pages/csv.js';
 import type { Assumption } from '../../../analysis/results/assumption.js';
 import type { ComparisonResult } from '../../../analysis/results/sweep.js';
+import { budgetOf, withBudget } from '../../../experiment/evaluate/budget.js';
 import type { SeedOptions } from '../../../experiment/evaluate/until-ci.js';
 import { differenceAtEnd } from '../../../experiment/search/compare/measured-inputs.js';
 import { compareScenarios } from '../../../experiment/search/compare/run.js';
@@ -69,7 +70,8 @@ export async function compare(a: string, b: string | undefined, options: Compare
       ),
   });
   let interrupted = false;
-  const result = await withRunner(options, async (runner) => {
+  const result = await withRunner(options, async (host) => {
+    const runner = withBudget(host, budgetOf(loaded[0].scenario));
     const found = await compareScenarios(sides, options, runner);
     if (found === undefined) return undefined;
     const wasStopped = runner.stopped;

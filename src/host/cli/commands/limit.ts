@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { limitSummary } from '../../../../reports/pages/search-pages.js';
 import type { LimitResult } from '../../../analysis/results/limit.js';
+import { budgetOf, withBudget } from '../../../experiment/evaluate/budget.js';
 import { withInputNotes } from '../../../experiment/explain/uncertainty/notes.js';
 import { printElsewhere } from '../../../experiment/hunt/print-elsewhere.js';
 import type { Runner } from '../../../experiment/run/runs.js';
@@ -58,7 +59,8 @@ export async function planLimit(source: ScenarioFile, options: Omit<LimitOptions
   const { fixed } = losses[0]!;
   const axis = vary === undefined ? undefined : variedOf(source, vary, fixed);
   const varied = vary === undefined ? scenario.clients.map(({ name }) => `clients.${name}.arrivals`) : [vary];
-  const search = async (runner: Runner) => {
+  const search = async (host: Runner) => {
+    const runner = withBudget(host, budgetOf(scenario));
     const found = await worstOf(losses, (each) => runLimit({ source, fixed: each, axis, request }, runner));
     if (found === undefined) return undefined;
     const noted = { ...found.result, notes: [...notes, ...found.result.notes!] };

@@ -3,8 +3,8 @@
 import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { sizingSummary } from '../../../../reports/pages/search-pages.js';
 import type { SizingResult } from '../../../analysis/results/sweep.js';
+import { type Budgeted, budgetOf, withBudget } from '../../../experiment/evaluate/budget.js';
 import { withInputNotes } from '../../../experiment/explain/uncertainty/notes.js';
-import type { Runner } from '../../../experiment/run/runs.js';
 import { inAdvance } from '../../../experiment/run/runs.js';
 import { bottleneckOf } from '../../../experiment/search/size/bottleneck.js';
 import { curveAt, valuesAround } from '../../../experiment/search/size/curve.js';
@@ -51,7 +51,8 @@ export async function size(file: string, { vary: varied = [], ...others }: SizeO
     return (await import('../cheapest.js')).sizeSeveral({ source, fixed, request, losses }, varied, options);
   const axis = variedOf(source, options.vary, fixed);
   tryFolder(homeOf(options.out, file));
-  const sized = await withRunner(options, async (runner) => {
+  const sized = await withRunner(options, async (host) => {
+    const runner = withBudget(host, budgetOf(scenario));
     const worst = await worstOf(losses, async (each) => {
       const sizing = { source, fixed: each, axis, request };
       const one = await runSizing(sizing, runner);
@@ -76,7 +77,7 @@ async function present(
   sizing: Sizing,
   sized: Sized,
   options: Omit<SizeOptions, 'vary'>,
-  runner: Runner,
+  runner: Budgeted,
 ): Promise<Sized> {
   const { source, fixed, axis } = sizing;
   let { result, interrupted } = sized;
@@ -96,7 +97,8 @@ async function present(
   result = { ...result, ...(await bottleneckOf(sizing, sized, runner)) };
   const hasCurve = options.report && sized.chosen !== undefined && !interrupted;
   const values = hasCurve ? valuesAround(axis, sized) : [];
-  const curveOf = inAdvance(runner, () => curveAt(sizing, sized, values)(runner));
+  // The curve may run beside the sensitivity, whose budget must not depend on its progress.
+  const curveOf = inAdvance(runner, () => curveAt(sizing, sized, values)(runner.budget.host));
   if (options.sensitivity || hasCurve) await output.write(current());
   if (options.sensitivity) {
     const { sensitivityOfSize } = await import('../../../experiment/search/sensitivity/size.js');
