@@ -1,9 +1,13 @@
 /** The history of the messages between a broker and one subscription. */
 import type { MessageHistory } from '../../../src/analysis/toolkit.js';
+import type { Table } from './observer/table.js';
 
-/** Histories as numbers; see `observer/packed.ts`. A message is known by the index of its first number. */
+/** Histories as numbers; see `observer/packed.ts`. A message is known by its row in `messages`. */
 export interface Packed {
-  readonly chunks: readonly Float64Array[];
+  readonly messages: Table;
+  readonly deliveries: Table;
+  /** For each message, the row of its last delivery or -1, in chunks. */
+  readonly lastDeliveries: readonly Int32Array[];
   /** The names of nodes and topics. */
   readonly names: readonly string[];
   readonly routes: readonly Route[];

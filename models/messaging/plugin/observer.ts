@@ -38,7 +38,7 @@ import {
 import type { Flow } from './history-types.js';
 import { flowsOf } from './observer/flows.js';
 import { IdTable } from './observer/id-table.js';
-import { fits, hasPlainBody, Packer, unpacked } from './observer/packed.js';
+import { hasPlainBody, Packer, unpacked } from './observer/packed.js';
 import { type Cause, type Entries, type Entry, type OpenEntries, type Seen, Sent } from './observer/types.js';
 
 declare function structuredClone<T>(data: T): T;
@@ -296,10 +296,9 @@ export class Deliveries implements Observation<readonly Flow[]> {
     const { request, sender, receiver, entries, place, packedAt } = open;
     const { packer } = this;
     const route = packer.routeOf(this.numberOf(sender), this.numberOf(receiver));
-    if (!fits(route, open, this.run.now(), this.position)) return false;
-    const index = packedAt ?? packer.begin(request, this.topicOf(receiver, request));
-    packer.write(index, packedAt === undefined ? 0 : 1, route, open, this.run.now(), this.position++);
-    entries!.values[place] = index;
+    if (packedAt !== undefined) packer.deliver(packedAt, route, open, this.now());
+    entries!.values[place] =
+      packedAt ?? packer.publish(request, this.topicOf(receiver, request), route, open, this.now());
     this.open.remove(open);
     this.recycle(open);
     return true;

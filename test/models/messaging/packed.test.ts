@@ -2,11 +2,19 @@
 
 import { expect, test } from 'vitest';
 import { unpackedFlow } from '../../../models/messaging/plugin/observer/packed.js';
+import {
+  CHUNK_ROWS,
+  createTable,
+  endRow,
+  nextRowAt,
+  valueAt,
+} from '../../../models/messaging/plugin/observer/table.js';
 import { deliveries } from '../../../models/messaging/plugin/observer.js';
 import { linearizableObject } from '../../../src/analysis/check/linearizable-object.js';
 import type { MessageHistory } from '../../../src/analysis/toolkit.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import { summarise } from '../../../src/experiment/run/summary.js';
+import { numbersFrom } from '../../../src/kernel/collect.js';
 import { resultOf } from '../../../src/plugin.js';
 import { parsed } from '../../support/evaluated.js';
 import { models } from '../../support/small-scenario.js';
@@ -67,7 +75,29 @@ expect: [ lag(worker) < 500ms, lag(jobs) < 1min ]`);
   expect(lean!.evaluations[0]!.verdict).toBe('fail');
 });
 
-test('a delivery that lasts too long to be packed keeps its exact lag', () => {
+test('a table returns every number exactly, and needs few bytes for similar ones', () => {
+  const columns: ((row: number) => number)[] = [
+    () => Number.NaN,
+    ...[200, 60_000, 2 ** 24, 2 ** 32].map(
+      (range) => (row: number) => 2 ** 40 + ((row * 2_654_435_761) % range),
+    ),
+    (row) => -row,
+    (row) => (row % 2) * 2 ** 32,
+    (row) => row / 3,
+    (row) => [0, -0, Number.NaN, Infinity][row % 4]!,
+  ];
+  const table = createTable(columns.length);
+  const rows = numbersFrom(0, 2.5 * CHUNK_ROWS).map((row) => columns.map((of) => of(row)));
+  for (const row of rows) {
+    for (const [i, value] of row.entries()) table.open[nextRowAt(table) + i] = value;
+    endRow(table);
+  }
+  const copy = structuredClone(table);
+  expect(rows.map((row, i) => row.map((_, column) => valueAt(copy, i, column)))).toEqual(rows);
+  expect(Math.floor(table.chunks[0]!.view.byteLength / CHUNK_ROWS)).toBe(0 + 1 + 2 + 3 + 4 + 2 + 3 * 8);
+});
+
+test('a delivery that lasts for minutes keeps its exact lag', () => {
   const read = parsed(`
 duration: 5min
 nodes:

@@ -4,12 +4,12 @@ import { objectList } from '../../../../src/model/index.js';
 
 export class IdTable<Value> {
   /**
-   * @param slots a hash table with linear probing, which is at most half full. The low bits of a slot hold a position
+   * @param slots a hash table with linear probing, which is at most three quarters full. The low bits of a slot hold a position
    * in the lists, plus 1. The others hold bits of the id's hash, so that a search rarely reads another id.
    */
   constructor(
     readonly values = objectList<Value>(),
-    private ids = new Float64Array(8),
+    private ids = new Float64Array(12),
     private slots = new Int32Array(16),
   ) {}
 

@@ -6,25 +6,24 @@
 import type { MessageHistory, Moment, Transfer } from '../../../../src/analysis/toolkit.js';
 import { type Instant, objectList } from '../../../../src/model/index.js';
 import type { Flow, Packed, Route } from '../history-types.js';
+import { CHUNK_ROWS, createTable, endRow, nextRowAt, type Table, valueAt } from './table.js';
 import type { Entry } from './types.js';
 
 /** In the order of a subscription, this is added to the index of a message that is not packed. */
 export const NOT_PACKED = 2 ** 30;
 
-const CHUNK = 4096;
-/** A message has its topic with its number of deliveries, its key and its value. Its publish and its deliveries follow. */
-const HEAD = 3;
-/** A transfer has its route with its duration, the time of the request, and both positions. */
-const TRANSFER = 3;
-/** Two numbers share one double as `high * MAX + low`. These are the limits of the low ones. */
-const DELIVERIES_MAX = 5;
-const DURATION_MAX = 2 ** 37;
-const POSITIONS_MAX = 2 ** 26;
-/** The limit of the high number beside a duration. */
-const ROUTES_MAX = 2 ** 16;
-
-/** The operator % is slow for numbers above 2^31. */
-const lowOf = (both: number, max: number): number => both - Math.floor(both / max) * max;
+/** The columns of a transfer, which begin the rows of both tables. Its response is relative to its request. */
+const ROUTE = 0;
+const SENT_AT = 1;
+const SENT_POSITION = 2;
+const DURATION = 3;
+const POSITIONS = 4;
+/** A message continues the row of its publish. Its topic is 0 if it has none. */
+const TOPIC = 5;
+const KEY = 6;
+const VALUE = 7;
+/** The number of rows since the previous delivery of the same message, or 0 for the first. */
+const SINCE_PREVIOUS = 5;
 
 const isPlain = ({ status, receipts, redelivered, error }: Transfer): boolean =>
   status === 'ok' && receipts === 1 && !redelivered && error === undefined;
@@ -34,73 +33,60 @@ type Body = { readonly key?: unknown; readonly value?: unknown };
 export const hasPlainBody = ({ key, value }: Body): boolean =>
   typeof key === 'number' && (typeof value === 'number' || value === null);
 
-/** Whether the numbers of a transfer are small enough to be packed. */
-export const fits = (route: number, sent: Moment, respondedAt: Instant, position: number): boolean =>
-  route < ROUTES_MAX && respondedAt - sent.at < DURATION_MAX && position < POSITIONS_MAX;
-
-/** A message has room for at least one delivery, so that most never move. */
 export class Packer {
-  readonly data = { chunks: objectList<Float64Array>(), names: [] as string[], routes: [] as Route[] };
+  readonly data = {
+    messages: createTable(VALUE + 1),
+    deliveries: createTable(SINCE_PREVIOUS + 1),
+    lastDeliveries: objectList<Int32Array>(),
+    names: [] as string[],
+    routes: [] as Route[],
+  };
   private readonly numbers = new Map<string, number>();
   /** The numbers of the routes, by those of both names. */
   private readonly routeNumbers: number[][] = [];
-  private end = 0;
 
-  /** Returns `undefined` if the history is not plain. */
+  /** Returns `undefined` if the history is not plain. One that was packed before only adds its new deliveries. */
   pack({ key, value, topics, publishes, deliveries, drops, isShared, packedAt }: Entry): number | undefined {
-    if (isShared || publishes.length !== 1 || deliveries.length >= DELIVERIES_MAX || drops.length > 0)
-      return undefined;
+    if (isShared || publishes.length !== 1 || drops.length > 0) return undefined;
     if (!hasPlainBody({ key, value }) || !isPlain(publishes[0]!) || !deliveries.every(isPlain))
       return undefined;
-    const transfers = [...publishes, ...deliveries];
-    const routes = transfers.map(({ from, to }) => this.routeOf(this.numberOf(from), this.numberOf(to)));
-    if (!transfers.every(({ sent, response }, i) => fits(routes[i]!, sent, response!.at, response!.position)))
-      return undefined;
-    const room = Math.max(1, deliveries.length);
-    const index = this.begin({ key, value }, topics?.[0], room === 1 ? packedAt : undefined, room);
-    for (const [i, { sent, response }] of transfers.entries())
-      this.write(index, i, routes[i]!, sent, response!.at, response!.position);
+    const routeOf = ({ from, to }: Transfer) => this.routeOf(this.numberOf(from), this.numberOf(to));
+    const [publish] = publishes as [Transfer];
+    const index =
+      packedAt ??
+      this.publish({ key, value }, topics?.[0], routeOf(publish), publish.sent, publish.response!);
+    for (const each of deliveries.slice(deliveriesOf(this.data, index).length))
+      this.deliver(index, routeOf(each), each.sent, each.response!);
     return index;
   }
 
-  /** Returns the index of a message that has no transfer yet. */
-  begin({ key, value }: Body, topic: string | undefined, given?: number, room = 1): number {
-    const index = given ?? this.extend(HEAD + TRANSFER * (1 + room));
-    const chunk = chunkOf(this.data, index);
-    const at = index % CHUNK;
-    chunk[at] = (topic === undefined ? 0 : 1 + this.numberOf(topic)) * DELIVERIES_MAX;
-    chunk[at + 1] = key as number;
-    chunk[at + 2] = (value ?? Number.NaN) as number;
-    return index;
-  }
-
-  /** Adds the publish, whose number is 0, or the next delivery. It must {@link fits | fit}. */
-  write(
-    index: number,
-    number: number,
+  /** Returns the index of the new message. */
+  publish(
+    { key, value }: Body,
+    topic: string | undefined,
     route: number,
     sent: Moment,
-    respondedAt: Instant,
-    position: number,
-  ): void {
-    const chunk = chunkOf(this.data, index);
-    const at = (index % CHUNK) + HEAD + number * TRANSFER;
-    if (number > 0) chunk[index % CHUNK]!++;
-    chunk[at] = route * DURATION_MAX + (respondedAt - sent.at);
-    chunk[at + 1] = sent.at;
-    chunk[at + 2] = sent.position * POSITIONS_MAX + position;
+    response: Moment,
+  ): number {
+    const { messages, lastDeliveries } = this.data;
+    const at = writeTransfer(messages, route, sent, response);
+    if (at === 0) lastDeliveries.push(new Int32Array(CHUNK_ROWS).fill(-1));
+    messages.open[at + TOPIC] = topic === undefined ? 0 : 1 + this.numberOf(topic);
+    messages.open[at + KEY] = key as number;
+    messages.open[at + VALUE] = (value ?? Number.NaN) as number;
+    return endRow(messages);
+  }
+
+  deliver(index: number, route: number, sent: Moment, response: Moment): void {
+    const { deliveries, lastDeliveries } = this.data;
+    const previous = lastDeliveryOf(this.data, index);
+    const at = writeTransfer(deliveries, route, sent, response);
+    deliveries.open[at + SINCE_PREVIOUS] = previous < 0 ? 0 : deliveries.rows - previous;
+    lastDeliveries[Math.floor(index / CHUNK_ROWS)]![index % CHUNK_ROWS] = endRow(deliveries);
   }
 
   isDelivered(index: number): boolean {
-    return lowOf(chunkOf(this.data, index)[index % CHUNK]!, DELIVERIES_MAX) > 0;
-  }
-
-  private extend(size: number): number {
-    const { chunks } = this.data;
-    if (this.end + size > CHUNK * chunks.length)
-      this.end = CHUNK * (chunks.push(new Float64Array(CHUNK)) - 1);
-    this.end += size;
-    return this.end - size;
+    return lastDeliveryOf(this.data, index) >= 0;
   }
 
   /** The number that stands for a sender and a receiver, which are given by the numbers of their names. */
@@ -121,29 +107,54 @@ export class Packer {
   }
 }
 
-const chunkOf = ({ chunks }: Packed, index: number): Float64Array => chunks[Math.floor(index / CHUNK)]!;
+/** Begins the next row, and returns its index in `open`. */
+function writeTransfer(table: Table, route: number, sent: Moment, response: Moment): number {
+  const { open } = table;
+  const at = nextRowAt(table);
+  open[at + ROUTE] = route;
+  open[at + SENT_AT] = sent.at;
+  open[at + SENT_POSITION] = sent.position;
+  open[at + DURATION] = response.at - sent.at;
+  open[at + POSITIONS] = response.position - sent.position;
+  return at;
+}
 
-export function topicOf(packed: Packed, index: number): string | undefined {
-  const number = Math.floor(chunkOf(packed, index)[index % CHUNK]! / DELIVERIES_MAX);
-  return number === 0 ? undefined : packed.names[number - 1];
+/** The row of the last delivery of a message, or -1. */
+const lastDeliveryOf = ({ lastDeliveries }: Packed, index: number): number =>
+  lastDeliveries[Math.floor(index / CHUNK_ROWS)]![index % CHUNK_ROWS]!;
+
+/** The row of the previous delivery of the same message, or -1. */
+function previousOf({ deliveries }: Packed, row: number): number {
+  const distance = valueAt(deliveries, row, SINCE_PREVIOUS);
+  return distance === 0 ? -1 : row - distance;
+}
+
+/** The rows of the deliveries of a message, in their order. */
+function deliveriesOf(packed: Packed, index: number): number[] {
+  const rows = [];
+  for (let row = lastDeliveryOf(packed, index); row >= 0; row = previousOf(packed, row)) rows.push(row);
+  return rows.reverse();
+}
+
+const consumerAt = ({ routes, deliveries }: Packed, row: number): string =>
+  routes[valueAt(deliveries, row, ROUTE)]!.to;
+
+export function topicOf({ messages, names }: Packed, index: number): string | undefined {
+  const number = valueAt(messages, index, TOPIC);
+  return number === 0 ? undefined : names[number - 1];
 }
 
 /** It has no origin, because messages are packed only if no expectation has a source. */
 export function unpacked(packed: Packed, index: number): Entry {
-  const chunk = chunkOf(packed, index);
-  const at = index % CHUNK;
-  const value = chunk[at + 2]!;
+  const { messages, deliveries } = packed;
+  const value = valueAt(messages, index, VALUE);
   const topic = topicOf(packed, index);
-  const deliveries: Transfer[] = [];
-  for (let i = 1; i <= lowOf(chunk[at]!, DELIVERIES_MAX); i++)
-    deliveries.push(transferAt(packed, chunk, at + HEAD + i * TRANSFER));
-  const publishes = [transferAt(packed, chunk, at + HEAD)];
   const entry: Entry = {
-    key: chunk[at + 1]!,
+    key: valueAt(messages, index, KEY),
     value: Number.isNaN(value) ? null : value,
     origin: 0,
-    publishes,
-    deliveries,
+    publishes: [transferAt(packed, messages, index)],
+    deliveries: deliveriesOf(packed, index).map((row) => transferAt(packed, deliveries, row)),
     drops: [],
     packedAt: index,
   };
@@ -151,14 +162,16 @@ export function unpacked(packed: Packed, index: number): Entry {
   return entry;
 }
 
-function transferAt(packed: Packed, chunk: Float64Array, at: number): Transfer {
-  const { from, to } = routeAt(packed, chunk, at);
+function transferAt({ routes }: Packed, table: Table, row: number): Transfer {
+  const { from, to } = routes[valueAt(table, row, ROUTE)]!;
+  const at = valueAt(table, row, SENT_AT);
+  const position = valueAt(table, row, SENT_POSITION);
   return {
     from,
     to,
-    sent: { at: chunk[at + 1]!, position: Math.floor(chunk[at + 2]! / POSITIONS_MAX) },
+    sent: { at, position },
     receipts: 1,
-    response: { at: responseAt(chunk, at), position: lowOf(chunk[at + 2]!, POSITIONS_MAX) },
+    response: { at: at + valueAt(table, row, DURATION), position: position + valueAt(table, row, POSITIONS) },
     status: 'ok',
     error: undefined,
     redelivered: false,
@@ -166,17 +179,9 @@ function transferAt(packed: Packed, chunk: Float64Array, at: number): Transfer {
   };
 }
 
-const routeAt = ({ routes }: Packed, chunk: Float64Array, at: number): Route =>
-  routes[Math.floor(chunk[at]! / DURATION_MAX)]!;
-
-const responseAt = (chunk: Float64Array, at: number): Instant =>
-  chunk[at + 1]! + lowOf(chunk[at]!, DURATION_MAX);
-
 export function isDeliveredOnlyTo(nodes: ReadonlySet<string>, packed: Packed, index: number): boolean {
-  const chunk = chunkOf(packed, index);
-  const at = index % CHUNK;
-  for (let i = 1; i <= lowOf(chunk[at]!, DELIVERIES_MAX); i++)
-    if (!nodes.has(routeAt(packed, chunk, at + HEAD + i * TRANSFER).to)) return false;
+  for (let row = lastDeliveryOf(packed, index); row >= 0; row = previousOf(packed, row))
+    if (!nodes.has(consumerAt(packed, row))) return false;
   return true;
 }
 
@@ -185,17 +190,16 @@ export function readWait({ packed }: Flow, position: number, wait: { from: Insta
   const signed = packed?.order[position] ?? NOT_PACKED;
   if (packed === undefined || signed >= NOT_PACKED) return false;
   const index = signed < 0 ? ~signed : signed;
-  const chunk = chunkOf(packed, index);
-  const at = index % CHUNK;
-  wait.from = chunk[at + HEAD + 1]!;
-  wait.to = Infinity;
-  for (let i = 1; i <= lowOf(chunk[at]!, DELIVERIES_MAX); i++) {
-    const delivery = at + HEAD + i * TRANSFER;
-    if (!packed.consumers.has(routeAt(packed, chunk, delivery).to)) continue;
-    wait.to = Math.max(wait.from, responseAt(chunk, delivery));
-    return true;
-  }
-  return signed < 0;
+  const { messages, deliveries, consumers } = packed;
+  let first = -1;
+  for (let row = lastDeliveryOf(packed, index); row >= 0; row = previousOf(packed, row))
+    if (consumers.has(consumerAt(packed, row))) first = row;
+  wait.from = valueAt(messages, index, SENT_AT);
+  wait.to =
+    first < 0
+      ? Infinity
+      : Math.max(wait.from, valueAt(deliveries, first, SENT_AT) + valueAt(deliveries, first, DURATION));
+  return first >= 0 || signed < 0;
 }
 
 export const countOf = ({ messages, packed }: Flow): number => (packed?.order ?? messages).length;
