@@ -4,24 +4,29 @@ import { NO_NOISE, type Probe } from '../../analysis/stats/crossing/fit.js';
 import type { Goal, Range } from '../../analysis/stats/crossing/range.js';
 import type { Crossing } from '../../analysis/stats/crossing.js';
 import { findCrossing } from '../../analysis/stats/crossing.js';
+import { log } from '../../kernel/math.js';
 
 /** The share of the ceiling for a value that is close to its bound. Beyond that, a search tries a safer value instead. */
 export const CLOSE_SHARE = 1 / 16;
 
+/** Whether a value passes. `used` is the share of its allowance that a metric uses, from which the next value is interpolated. */
+export type Tested = boolean | { readonly passes: boolean; readonly used: number };
+
 /**
  * Finds the cheapest value that passes a test whose first result is final. Returns `undefined` if `test` does.
  *
- * @param test returns whether a value passes
  * @param known at least one value, with its result
  */
 export async function findBoundary(
   range: Omit<Range, 'open' | 'near'>,
   goal: Goal,
-  known: readonly (readonly [value: number, result: boolean])[],
-  test: (value: number) => Promise<boolean | undefined>,
+  known: readonly (readonly [value: number, result: Tested])[],
+  test: (value: number) => Promise<Tested | undefined>,
 ): Promise<Crossing | undefined> {
-  const probeOf = (value: number, result: boolean): Probe => {
-    const excess = result ? -Infinity : Infinity;
+  const probeOf = (value: number, result: Tested): Probe => {
+    const { passes, used } = typeof result === 'boolean' ? { passes: result, used: Number.NaN } : result;
+    // A metric says nothing about the distance to the crossing if something else has decided the result.
+    const excess = (passes ? used < 1 : used > 1) ? log(used) : passes ? -Infinity : Infinity;
     return { value, excess, side: excess < 0 ? 'pass' : 'fail', isFinal: true, runs: 1, noise: NO_NOISE };
   };
   const probes = known.map((each) => probeOf(...each));

@@ -83,23 +83,27 @@ export function trackStocks(scenario: Scenario) {
     /** The time after which all stocks, or those that count, have reached their usual levels. */
     transient: (counts = (_: Stock) => true): Duration =>
       step * Math.max(0, ...all().map((each) => (counts(each) && !isCreeping(each) ? settlingOf(each) : 0))),
-    /** Whether all stocks are back at their usual levels after the last change, or else have none that rises, whatever its limit. */
-    isStationary(): boolean {
-      const start = Math.floor(disturbedFrom(scenario) / step);
-      const disturbed = Math.ceil(calmFrom / step) - start;
-      const hasRecovered = (stock: Stock) =>
-        stepsToRecover(
-          [levelSignal(stock.levels.slice(start), usualLevels(stock, start), stock.grain)],
-          disturbed,
-        ) < Infinity;
-      if (calmFrom > warmUp) return windows - first() >= BATCHES.few && all().every(hasRecovered);
-      return all().every((stock) => riseOf(stock) === undefined || isCreeping(stock));
-    },
+    /** Whether later periods can be no worse than the measured one: no stock rises, whatever its limit, and no change has raised one for good. */
+    isStationary: (): boolean =>
+      calmFrom > warmUp
+        ? windows - first() >= BATCHES.few &&
+          all().every((stock) =>
+            returnsToUsual(stock, Math.floor(disturbedFrom(scenario) / step), calmFrom / step),
+          )
+        : all().every((stock) => riseOf(stock) === undefined || isCreeping(stock)),
     /** Whether a resource is saturated while work waits in an unlimited queue. A slight overload then hides in the noise. */
     isSaturated: (): boolean =>
       all().some((stock) => stock.kind === 'use' && mean(examined(stock)) >= SATURATED * stock.limit) &&
       all().some((stock) => stock.kind === 'queue' && stock.limit === Infinity && mean(examined(stock)) > 0),
   };
+}
+
+/** Whether a stock has recovered from the disturbance between these windows, or is still on its way down. */
+function returnsToUsual(stock: Stock, from: number, to: number): boolean {
+  const { levels, grain } = stock;
+  const signal = levelSignal(levels.slice(from), usualLevels(stock, from), grain);
+  const late = levels.slice(Math.floor((to + levels.length) / 2)).map((level) => -level);
+  return stepsToRecover([signal], Math.ceil(to) - from) < Infinity || driftOf(late, grain) !== undefined;
 }
 
 /** The number of windows until a stock has settled. MSER takes a quiet end for a late transient, unless a drift confirms it. */

@@ -45,10 +45,19 @@ function* moveFaults(found: Findings, inquiry: Inquiry): Procedure<Findings> {
   const count = Math.min(MOVES.max, seedsWithin(Math.min(ceilingOf(scenario), work), costOf(measured)));
   const suspects: { readonly trial: Trial; readonly size: number }[] = [];
   let tried = 0;
-  for (const [i, shift] of shiftsOf(scenario, count).entries()) {
-    // The seeds take turns, because one of them may be lucky at every time.
-    const { seed } = evaluator.runs[i % evaluator.runs.length]!;
-    const trial = yield* trialOf(movedBy(scenario, shift), models, [seed]);
+  // The seeds take turns, because one of them may be lucky at every time.
+  const moves = shiftsOf(scenario, count).map((shift, i) => ({
+    scenario: movedBy(scenario, shift),
+    seed: evaluator.runs[i % evaluator.runs.length]!.seed,
+  }));
+  for (const [i, move] of moves.entries()) {
+    const trial = yield* trialOf(
+      move.scenario,
+      models,
+      [move.seed],
+      undefined,
+      moves.slice(i + 1, i + SEEDS.min),
+    );
     if (!isComplete(trial) || trial.evaluator.runs[0]!.faults.some(isIdle)) continue;
     tried += 1;
     const { size } = suspicionsOf(trial);

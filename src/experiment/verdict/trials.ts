@@ -38,6 +38,8 @@ export interface Request {
   readonly scenario: Scenario;
   readonly seeds: readonly string[];
   readonly collector: Collector;
+  /** Single runs that will probably be requested next. A driver may begin them on idle cores. */
+  readonly upcoming?: readonly { readonly scenario: Scenario; readonly seed: string }[];
 }
 
 export type Procedure<T> = Generator<Request, T, void>;
@@ -116,7 +118,7 @@ export function* watched<T>(
 ): Procedure<T> {
   for (let step = procedure.next(); ; step = procedure.next()) {
     if (step.done === true) return step.value;
-    const { scenario, seeds, collector } = step.value;
+    const { scenario, collector } = step.value;
     const watching: Collector = {
       get wanted() {
         return collector.wanted;
@@ -126,7 +128,7 @@ export function* watched<T>(
         collector.add(outcome);
       },
     };
-    yield { scenario, seeds, collector: watching };
+    yield { ...step.value, collector: watching };
   }
 }
 
@@ -139,9 +141,10 @@ export function* trialOf(
   models: Models,
   seeds: readonly string[],
   stopping?: EvaluatorOptions,
+  upcoming: Request['upcoming'] = [],
 ): Procedure<Trial> {
   const evaluator = createEvaluator(scenario, { loads: theoryOf(scenario, models, []).loads, ...stopping });
-  yield { scenario, seeds, collector: stopping ? evaluator : { add: evaluator.add } };
+  yield { scenario, seeds, collector: stopping ? evaluator : { add: evaluator.add }, upcoming };
   return { scenario, evaluator };
 }
 

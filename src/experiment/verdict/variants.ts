@@ -8,6 +8,7 @@
 
 import { sumOf } from '../../kernel/collect.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { begin } from '../run/ahead.js';
 import type { Collector, FinishedRun, Point } from '../run/job.js';
 import { memoFor } from '../run/memo.js';
 import { type Job, type Progress, type Runner, runAll, type Work } from '../run/runs.js';
@@ -129,18 +130,21 @@ export async function runProcedure<T>(
   runner: Runner,
   keep?: (scenario: Scenario) => Point['simulateHere'],
 ): Promise<T | undefined> {
-  for (let step = procedure.next(); ; step = procedure.next()) {
-    if (step.done === true) return step.value;
-    const { scenario, seeds, collector } = step.value;
-    const plan = { seeds, isPart: true, collect: () => collector };
-    if (
-      (await runVariant(
-        { name, models, modelFiles, scenario, simulateHere: keep?.(scenario) },
-        plan,
-        runner,
-      )) === undefined
-    )
-      return undefined;
+  const point = { name, models, modelFiles };
+  const begun: Promise<unknown>[] = [];
+  try {
+    for (let step = procedure.next(); ; step = procedure.next()) {
+      if (step.done === true) return step.value;
+      const { scenario, seeds, collector, upcoming = [] } = step.value;
+      const plan = { seeds, isPart: true, collect: () => collector };
+      const running = runVariant({ ...point, scenario, simulateHere: keep?.(scenario) }, plan, runner);
+      begun.push(
+        ...upcoming.map(({ scenario, seed }) => begin({ point: { ...point, scenario }, seed }, runner)),
+      );
+      if ((await running) === undefined) return undefined;
+    }
+  } finally {
+    await Promise.all(begun);
   }
 }
 

@@ -18,12 +18,15 @@ import {
   CEILING,
   ceilingOf,
   effortOf,
+  FLOOR,
   RUN_OVERHEAD,
   SEEDS,
+  seedsWithin,
   withShare,
   workOf,
 } from '../../evaluate/budget.js';
 import type { Evaluator } from '../../evaluate/evaluator.js';
+import { addsRuns } from '../../evaluate/stopping.js';
 import { isSystem } from '../../run/is-system.js';
 import type { Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';
@@ -319,9 +322,10 @@ function runsWanted(evaluator: Evaluator, hasLarger: boolean, setup: Setup): num
   const results = evaluator.expectations();
   if (results.some(({ verdict }) => verdict === 'fail')) return length;
   const isOpen = results.some((each) => isClose(each) || each.reason?.kind === 'too short');
+  // A larger size would need the seeds of the floor from the start, so this one gets them first.
   const isTooSmall = hasLarger && results.some((each) => isClose(each) && !wasOpen(each, result));
   const most = Math.min(
-    Math.max(isTooSmall ? usual : isOpen ? close : max, affordableRuns(setup)),
+    Math.max(isTooSmall ? FLOOR.seeds : isOpen ? close : max, affordableRuns(setup)),
     Math.max(usual, clues.scenario.runs ?? Infinity),
   );
   return Math.max(Math.ceil(min * rarityOf(result)), Math.min(evaluator.wanted, most));
@@ -352,7 +356,7 @@ async function testFresh(
   const { bench, clues, screen, result } = setup;
   const seeds = freshSeeds(Math.max(CONFIRMATION_RUNS.max, affordableRuns(setup)));
   const wanted = (evaluator: Evaluator) => runsWanted(evaluator, hasLarger, setup);
-  const [after] = await bench.observe([changes], seeds, wanted);
+  const [[after]] = await Promise.all([bench.observe([changes], seeds, wanted), bench.prepare(changes)]);
   if (after === undefined) return undefined;
   // The new seeds may be easier or harder, so they are also run without the change. Only a harm needs all of them.
   const mayHarm = losesTooMany(screen.base.observation, after, clues.isOfSafety);
@@ -366,7 +370,11 @@ async function testFresh(
     return { ...seen, ...objectionTo({ ...after, followUp: {} }, result) };
   if (isNeedless(before, after, clues)) return { ...seen, shortfall: 'needless' };
   if (mayHarm && losesTooMany(before, after, clues.isOfSafety)) return { ...seen, shortfall: 'harms' };
-  const decision = await bench.decide(changes, seeds, wanted);
+  // A pass is likely now, so the seeds of its floor need not wait for each other.
+  const floorOf = ({ runs }: Evaluator) =>
+    Math.min(FLOOR.seeds, seedsWithin(ceilingOf(clues.scenario), workOf(clues.scenario, runs[0] ?? after)));
+  const withFloor = (evaluator: Evaluator) => Math.max(floorOf(evaluator), wanted(evaluator));
+  const decision = await bench.decide(changes, seeds, addsRuns(clues.scenario) ? withFloor : wanted);
   return decision && { ...seen, verdict: decision.verdict, ...objectionTo(decision, result) };
 }
 

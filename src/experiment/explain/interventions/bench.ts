@@ -40,6 +40,8 @@ export interface Bench {
     seeds: readonly string[],
     wanted?: (evaluator: Evaluator) => number,
   ): Promise<Decision | undefined>;
+  /** Makes the pilot runs of that verdict on an idle core, if there is one. No result depends on this. */
+  prepare(changes: readonly Setting[]): Promise<unknown>;
   /** The number of observed runs of changed scenarios so far. */
   readonly runs: number;
   /** The same, with a run that was stopped early as a part of one. */
@@ -77,6 +79,10 @@ export function createBench(
     const maxEvents = Math.min(scenario.maxEvents, isLimited ? eventsMax : Infinity);
     return { name: source.file, scenario: { ...scenario, maxEvents }, models, modelFiles, index };
   };
+  const statedWith = (changes: readonly Setting[]) => ({
+    ...source.loadAgain([...settings, ...changes]),
+    name: source.file,
+  });
   const warmed = withCommonWarmUp(() => pointOf([], 0, false), runner);
   const line = runner.progress({ label: `${source.file}: ${label}`, runs: undefined });
   const progress: Progress = {
@@ -117,8 +123,11 @@ export function createBench(
     // Some mistakes in a variant show only when it runs. They must not cost the user the verdict.
     observe: (variants, ...rest) =>
       observe(variants, ...rest).catch(ifMistake(variants.map(() => undefined))),
+    prepare: async (changes) =>
+      runner.spare &&
+      withChosenTimes([statedWith(changes)], false, runner.budget?.host ?? runner).catch(() => {}),
     decide(changes, seeds, wanted) {
-      const stated = { ...source.loadAgain([...settings, ...changes]), name: source.file };
+      const stated = statedWith(changes);
       const collect = (point: Point) => collectorOf(point, seeds.length, wanted);
       const question = { ...stated, hasFixedRuns: !addsRuns(stated.scenario) };
       return runVariant(stated, { seeds, collect, isPart: true, progress }, runner)

@@ -3,9 +3,9 @@
  * are reduced to their smallest round size.
  */
 
-import { findBoundary, ordinalRange } from '../../evaluate/boundary.js';
+import { findBoundary, ordinalRange, type Tested } from '../../evaluate/boundary.js';
 import { compareCosts, type Score } from './score.js';
-import { type Attempt, canJoin, extended, pressureIn, relieves, type Search } from './search.js';
+import { type Attempt, canJoin, extended, type Move, pressureIn, relieves, type Search } from './search.js';
 
 /** Above this utilisation, a queue can meet a bound for the length of a run and miss it later. */
 const UTILISATION_MAX = 0.9;
@@ -66,25 +66,38 @@ export async function cheapest(passed: Attempt, { candidates, screen, attempt }:
 /** Makes each move as small as it can be. By default, a variant is enough if it passes as well as the given one. */
 export async function smallest(
   generous: Attempt,
-  { attempt }: Search,
+  { attempt, attempts, screen }: Search,
   isEnough: (smaller: Attempt) => boolean = (smaller) => suffices(smaller, generous),
 ): Promise<Attempt> {
   let best = generous;
-  for (const { candidate, step } of generous.moves)
+  for (const { candidate, step } of generous.moves) {
+    const others = best.moves.filter((move) => move.candidate !== candidate);
+    const failures = attempts.flatMap((each) => {
+      const [own, ...rest] = each.moves.filter((move) => !others.some((other) => isSameMove(other, move)));
+      const isSmaller =
+        each.moves.length === best.moves.length &&
+        rest.length === 0 &&
+        own?.candidate === candidate &&
+        own.step < step;
+      return isSmaller && !each.isMet && !isEnough(each) ? [[own.step, testedOf(each, false)] as const] : [];
+    });
     await findBoundary(
       ordinalRange(-1, step),
       'smallest',
-      [
-        [step, true],
-        [-1, false],
-      ],
+      [[step, testedOf(best, true)], [-1, others.length === 0 && testedOf(screen.base, false)], ...failures],
       async (own) => {
         const smaller = await attempt(
           best.moves.map((move) => (move.candidate === candidate ? { candidate, step: own } : move)),
         );
         if (smaller !== undefined && isEnough(smaller)) best = smaller;
-        return best === smaller;
+        return smaller !== undefined && testedOf(smaller, best === smaller);
       },
     );
+  }
   return best;
 }
+
+const isSameMove = (a: Move, b: Move): boolean => a.candidate === b.candidate && a.step === b.step;
+
+const testedOf = ({ tightness, isDropped }: Score, passes: boolean): Tested =>
+  isDropped ? passes : { passes, used: tightness };
