@@ -1,15 +1,16 @@
-/** Starts runs before they are requested. Their outcomes wait in the memo, so no result depends on this. */
+/**
+ * Starts the next seeds of a large scenario while its first run is still in progress. A pass needs them in
+ * any case. Their outcomes wait in the memo, so no result depends on this.
+ */
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Point } from './job.js';
 import { isLarge } from './load.js';
 import { memoFor } from './memo.js';
-import type { Job, Runner } from './runs.js';
+import type { Runner } from './runs.js';
 import { isSameData } from './same-data.js';
 import { needsPilots } from './warm-up.js';
 
 /**
- * Starts the next seeds of a large scenario while its first run is still in progress. A pass needs them in any case.
- *
  * Returns a function that takes the scenario of the next run, or none at the end. If that continues the previous one, the
  * seeds go on too. Otherwise their runs are dropped.
  */
@@ -33,12 +34,4 @@ export function runAhead(
       memoFor(seeds.length, runner)!(job, run).catch(() => {});
     }
   };
-}
-
-/** Queues a run behind the current one, if the command has several threads at work. An error is reported if the run turns out to be needed. */
-export async function begin(job: Job, runner: Runner): Promise<void> {
-  if (!runner.spare) return;
-  const executor = await runner.executor(1, true);
-  if (executor.atOnce > 1)
-    await memoFor(1, runner)!(job, () => executor.run(job, () => runner.stopped)).catch(() => {});
 }

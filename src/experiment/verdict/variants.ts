@@ -8,7 +8,6 @@
 
 import { sumOf } from '../../kernel/collect.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { begin } from '../run/ahead.js';
 import type { Collector, FinishedRun, Point } from '../run/job.js';
 import { memoFor } from '../run/memo.js';
 import { type Job, type Progress, type Runner, runAll, type Work } from '../run/runs.js';
@@ -146,6 +145,17 @@ export async function runProcedure<T>(
   } finally {
     await Promise.all(begun);
   }
+}
+
+/**
+ * Queues a run behind the current one, if the command has several threads at work. Its outcome waits in
+ * the memo, so no result depends on this. An error is reported if the run turns out to be needed.
+ */
+async function begin(job: Job, runner: Runner): Promise<void> {
+  if (!runner.spare) return;
+  const executor = await runner.executor(1, true);
+  if (executor.atOnce > 1)
+    await memoFor(1, runner)!(job, () => executor.run(job, () => runner.stopped)).catch(() => {});
 }
 
 /** Chooses the times that the scenarios leave out. */

@@ -81,7 +81,7 @@ test('a table returns every number exactly, and needs few bytes for similar ones
     ...[200, 60_000, 2 ** 24, 2 ** 32].map(
       (range) => (row: number) => 2 ** 40 + ((row * 2_654_435_761) % range),
     ),
-    (row) => -row,
+    (row) => -1 - row,
     (row) => (row % 2) * 2 ** 32,
     (row) => row / 3,
     (row) => [0, -0, Number.NaN, Infinity][row % 4]!,

@@ -72,8 +72,10 @@ function chunkOf({ columns, open }: Table): Chunk {
 
 function frameOf(open: readonly number[], column: number, columns: number): [least: number, bytes: number] {
   const first = open[column]!;
-  let [least, most] = [first, first];
-  let [isConstant, isWhole] = [true, true];
+  let least = first;
+  let most = first;
+  let isConstant = true;
+  let isWhole = true;
   for (let i = column; i < open.length; i += columns) {
     const value = open[i]!;
     isConstant &&= Object.is(value, first);
@@ -82,6 +84,6 @@ function frameOf(open: readonly number[], column: number, columns: number): [lea
     if (value > most) most = value;
   }
   if (isConstant) return [first, 0];
-  if (!isWhole || most - least >= 2 ** (8 * OFFSET_BYTES)) return [0, DOUBLE_BYTES];
+  if (!isWhole || most - least >= 2 ** 32) return [0, DOUBLE_BYTES];
   return [least, OFFSET_BYTES - (Math.clz32(most - least) >> 3)];
 }

@@ -141,7 +141,8 @@ async function explained(
   // If many loads are inconclusive, the nearest failure says nothing about the limit.
   const isKnown =
     !ofLoad || chosen === undefined || result.nextCheaper?.verdict === 'fail' || isBracketed(result);
-  const [ofBottleneck, ofStability] = [withShare(runner, 1 / 2), withShare(runner, 1 / 2)];
+  const ofBottleneck = withShare(runner, 1 / 2);
+  const ofStability = withShare(runner, 1 / 2);
   const addBottleneck = async () => isKnown && add(await bottleneckOf(sizing, sized, ofBottleneck));
   // The triggers need a load that the design sustains indefinitely.
   if (!chosen || result.burst_s !== undefined || !load || !held || sized.interrupted)
