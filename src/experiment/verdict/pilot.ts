@@ -56,7 +56,7 @@ export function* runPilot(
   models: Models,
   goal: Goal,
   until: (end: Instant) => Scenario,
-  latest = DURATION_MAX,
+  latest: number = DURATION_MAX,
 ): Procedure<Pilot> {
   const seeds = [scenario.seed];
   const since = lastChangeOf(scenario);
