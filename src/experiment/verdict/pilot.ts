@@ -16,9 +16,10 @@ import { DURATION_MAX } from '../../scenario/timing.js';
 import { isPermanent } from '../../sim/faults/index.js';
 import { slowestTimerOf } from '../collapse/triggers.js';
 import { ALLOWANCE, ceilingOf, FLOOR, GROWTH, LENGTH, SEEDS } from '../evaluate/budget.js';
+import { goodputOf } from '../evaluate/goodput.js';
 import { outcomeOf } from '../evaluate/reasons.js';
 import { BEGINNING } from '../evaluate/stocks.js';
-import { changesOf } from '../run/course.js';
+import { changesOf, endOf, hasLastingLoad } from '../run/course.js';
 import { continuing } from '../run/earlier.js';
 import { dueAt, workTimesOf } from '../run/milestones.js';
 import { unfinishedPlans } from '../run/plans.js';
@@ -137,11 +138,14 @@ export const recovered: Goal = (pilot) => {
 
 const hasQueueDrift = (trial: Trial): boolean => driftsOf(trial).some(({ kind }) => kind === 'queue');
 
+const hasDrainingQueue = ({ evaluator }: Trial): boolean =>
+  evaluator.steadiness.stocks.all().some(({ kind, levels }) => kind === 'queue' && isDraining(levels));
+
 /** Whether anything may still end a failure: a queue that drains, or a process that is pending. */
 const isImproving = (trial: Trial): boolean =>
   pendingIn(trial).length > 0 ||
   unfinishedPlans(trial.scenario, trial.evaluator.runs).length > 0 ||
-  trial.evaluator.steadiness.stocks.all().some(({ kind, levels }) => kind === 'queue' && isDraining(levels));
+  hasDrainingQueue(trial);
 
 /** Whether a queue grows in two successive runs, and neither a limit nor anything else will end that. */
 export const staysOverloaded = (pilot: Pilot): pilot is Pilot & { readonly earlier: Trial } =>
@@ -149,11 +153,16 @@ export const staysOverloaded = (pilot: Pilot): pilot is Pilot & { readonly earli
     (each) => each && isGrowing(each) && driftsOf(each).every(({ limit }) => limit === Infinity),
   ) && !isImproving(pilot);
 
-/** Whether work that a fault has started, or a check, has not finished. */
+/** Whether a load that ends, the work that a fault has started, or a check has not finished. */
 function lacksTime(trial: Trial): boolean {
   const { scenario, evaluator } = trial;
   const { reasons } = outcomeOf(scenario, evaluator.expectations(), evaluator.runs, []);
+  const isSending =
+    scenario.clients.every((group) => endOf(group, scenario) < Infinity) &&
+    goodputOf(evaluator.merged, []).at(-1)!.offered > 0;
   return (
+    isSending ||
+    (!hasLastingLoad(scenario) && hasDrainingQueue(trial)) ||
     evaluator.runs[0]!.faults.some(({ job }) => job?.isUnfinished) ||
     reasons.some((each) => durationWanted(each, trial) > 0)
   );

@@ -3,10 +3,17 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
-import { parse } from 'yaml';
-import { BUDGET, CEILING } from '../../../src/experiment/evaluate/budget.js';
+import { afterAll, describe, expect, test } from 'vitest';
+import { parse, stringify } from 'yaml';
+import { BUDGET, CEILING, withBudget } from '../../../src/experiment/evaluate/budget.js';
+import type { Runner } from '../../../src/experiment/run/runs.js';
+import { runScenario } from '../../../src/experiment/run-scenario.js';
+import { planLimit } from '../../../src/host/cli/commands/limit.js';
+import { LIMIT_DEFAULTS } from '../../../src/host/cli/shared-options.js';
+import { createInProcess } from '../../../src/host/executors/in-process.js';
 import { openBuild, ROOT } from '../../campaigns/metamorphic/build.mjs';
+import { sourceOfText } from '../../support/advice.js';
+import { runnerOf } from '../../support/runner.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'foretell-budget-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -47,4 +54,33 @@ test.each([
 test('negative control: with more effort, a verdict exceeds that ceiling', async () => {
   const { events } = await build.countEvents(() => build.command('run', designOf('20ms', 4 * EFFORT), {}));
   expect(events).toBeGreaterThan(EFFORT * CEILING.compiled);
+});
+
+describe('every run is charged to one budget', () => {
+  const source = (bound: string) => sourceOfText(stringify(designOf(bound, 10 * EFFORT)));
+  const commands = {
+    'a failing run with its remedies': async (runner: Runner) => {
+      const file = source('10ms');
+      await runScenario(file, await file.load(), { advice: true, report: false }, runner);
+    },
+    'a limit with its bottleneck and its tests of stability': async (runner: Runner) => {
+      const { search } = await planLimit(source('40ms'), { ...LIMIT_DEFAULTS, advice: true });
+      const found = (await search(runner))!;
+      await found.explain(found.result);
+    },
+  };
+  async function workWith(work: number, command: (runner: Runner) => Promise<unknown>) {
+    const executor = createInProcess({ engine: 'general' });
+    const runner = withBudget(runnerOf(executor), work);
+    await command(runner);
+    return { simulated: executor.cost.events, charged: runner.budget.spent };
+  }
+
+  test.each(Object.entries(commands))('%s', async (_, command) => {
+    const ample = await workWith(Infinity, command);
+    // The executor also counts the part of a run that a longer one continues.
+    expect(ample.charged / ample.simulated).toBeCloseTo(1, 1);
+    // Much of this work is the least evidence, which no budget removes.
+    expect((await workWith(ample.charged / 10, command)).simulated).toBeLessThan(ample.simulated);
+  });
 });

@@ -134,6 +134,15 @@ describe('a file without a duration', () => {
     expect(timesOf(burst).end_s).toBeGreaterThan(260);
   });
 
+  test('waits until closed-loop clients have sent their last operation', () => {
+    const batch = {
+      [ARRIVALS]: 'closed(think=1ms)',
+      'clients.users.maxOperations': '1000',
+      [STEPS]: '[wait 100ms]',
+    };
+    expect(timesOf(batch).end_s).toBeGreaterThan(100);
+  });
+
   test('applies a bound from the fault until the recovery', () => {
     const outage = { faults: '[{ for: 2s, crash: api }]', expect: '["availability(users) > 90%"]' };
     const { verdict, expectations } = decided(parsed(SERVICE, outage));

@@ -232,6 +232,7 @@ function trialsOf(setup: Setup): Trials {
   const { runsMin, runsMax } = SEARCH_RUNS;
   const effort = effortOf(clues.scenario);
   const { budget } = runner;
+  const { runs: unchangedRuns } = budget;
   const share = ALLOWANCE.sample * Math.min(budget.left, effort * CEILING.general);
   const work = Math.max(share, runsMin * workOf(clues.scenario, base));
   const runs = Math.max(1, effort) * runsMax * seeds.length;
@@ -285,7 +286,7 @@ function trialsOf(setup: Setup): Trials {
           return tested !== undefined && tested.shortfall === undefined;
         },
       }),
-    runs: () => budget.runs + (safety?.runs() ?? 0),
+    runs: () => budget.runs - unchangedRuns + (safety?.runs() ?? 0),
     spent: () => Math.max(budget.spent / work, bench.wholeRuns / runs),
     isStopped: () => runner.stopped,
   };

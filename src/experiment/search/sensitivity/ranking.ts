@@ -14,6 +14,8 @@ interface Ranking<Input> extends Omit<Sensitivity, 'guesses'> {
 
 type Changed = Answer & { readonly shown: boolean; readonly effect: readonly number[] };
 
+const SPENT = 'the budget of work is spent. Raise it with --set effort=4';
+
 export async function rankInputs<Input extends VariedInput>(
   { guesses, answer, ...about }: Ranking<Input>,
   runner: Runner,
@@ -25,9 +27,10 @@ export async function rankInputs<Input extends VariedInput>(
     notes.add(`Not varied, because a change of 20 % gives no other valid value: ${fixed.join(', ')}`);
   for (const input of guesses)
     for (const { to, settings } of input.ends) {
-      const changed = runner.stopped ? undefined : await answer(settings, input);
+      const isSpent = (runner.budget?.left ?? Infinity) <= 0;
+      const changed = runner.stopped || isSpent ? undefined : await answer(settings, input);
       if (changed === undefined)
-        notes.add('The ranking is incomplete, because runs were lost or interrupted');
+        notes.add(`The ranking is incomplete, because ${isSpent ? SPENT : 'runs were lost or interrupted'}`);
       else ends.push({ ...changed, input, to, settings: settings.map(settingText) });
     }
   const ranked = [...new Set(ends.toSorted(largerFirst).map(({ input }) => input))].map((own) => ({
