@@ -89,6 +89,25 @@ test('a period is not stationary if failures rise late, but it is if they fall o
   expect([0.3, 0.1, 0].map(isStationary)).toEqual([false, true, true]);
 });
 
+test('after a fault, a period is stationary if the stock has recovered or still falls, but not if it stays high', () => {
+  const fault = {
+    ...PLAIN,
+    faults: parsed(`${queueText({ duration: '40s' })}\nfaults: [ { at: 10s, for: 5s, pause: server } ]`)
+      .faults,
+  };
+  const isStationary = (after: (second: number) => number) =>
+    tracked(
+      (second) => (second <= 10 ? 10 : second <= 15 ? 100 : after(second)),
+      { kind: 'use', limit: 200 },
+      fault,
+    ).isStationary();
+  expect([() => 10, (second: number) => 100 - second, () => 60].map(isStationary)).toEqual([
+    true,
+    true,
+    false,
+  ]);
+});
+
 describe('the stocks of a run', () => {
   const stocksAt = (rate: number, station: string) => {
     const scenario = scenarioOf({

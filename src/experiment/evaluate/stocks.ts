@@ -83,14 +83,14 @@ export function trackStocks(scenario: Scenario) {
     /** The time after which all stocks, or those that count, have reached their usual levels. */
     transient: (counts = (_: Stock) => true): Duration =>
       step * Math.max(0, ...all().map((each) => (counts(each) && !isCreeping(each) ? settlingOf(each) : 0))),
-    /** Whether later periods can be no worse than the measured one: no stock rises, whatever its limit, and no change has raised one for good. */
+    /** Whether the runs show that no stock rises, whatever its limit, and that no change has raised one for good. */
     isStationary: (): boolean =>
-      calmFrom > warmUp
-        ? windows - first() >= BATCHES.few &&
-          all().every((stock) =>
-            returnsToUsual(stock, Math.floor(disturbedFrom(scenario) / step), calmFrom / step),
-          )
-        : all().every((stock) => riseOf(stock) === undefined || isCreeping(stock)),
+      windows - first() >= BATCHES.few &&
+      all().every((stock) =>
+        calmFrom > warmUp
+          ? returnsToUsual(stock, Math.floor(disturbedFrom(scenario) / step), calmFrom / step)
+          : riseOf(stock) === undefined || isCreeping(stock),
+      ),
     /** Whether a resource is saturated while work waits in an unlimited queue. A slight overload then hides in the noise. */
     isSaturated: (): boolean =>
       all().some((stock) => stock.kind === 'use' && mean(examined(stock)) >= SATURATED * stock.limit) &&

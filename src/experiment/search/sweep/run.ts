@@ -40,14 +40,13 @@ export interface PointStore extends Iterable<SweepPoint> {
 export async function runSweep(
   plan: SweepPlan,
   store: PointStore,
-  host: Runner,
+  runner: Runner,
 ): Promise<SweepResult | undefined> {
   const { file, parameters, size, followed } = plan;
-  const runner = withShare(host, 1);
-  const timed = await commonTimes(plan, runner);
+  const ofPilots = withShare(runner, 1);
+  const timed = await commonTimes(plan, ofPilots);
   // Equal shares make the result of a point independent of the others, which `--resume` needs.
-  const pilots = runner.budget.spent;
-  const shareOf = (scenario: Scenario) => (budgetOf(scenario) - pilots) / size;
+  const shareOf = (scenario: Scenario) => (budgetOf(scenario) - ofPilots.budget.spent) / size;
   for (let index = 0; index < size && !runner.stopped;) {
     const batch: GridPoint[] = [];
     for (; index < size && batch.length < POINTS_HELD; index++) {
