@@ -2,6 +2,7 @@
 
 import { greatest, numbersFrom, sumOf } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
+import { DAY } from '../../language/arrivals/daily.js';
 import { durationSum } from './durations.js';
 import type { Cells, GaugeCell, Resource, TimeSeries } from './time-series.js';
 
@@ -21,8 +22,8 @@ export interface Stock {
 }
 
 const GRAIN_OF_SHARES = 0.01;
-/** Credits that last for a day lose this share in a tenth of a second, so even the shortest run shows their drift. */
-const GRAIN_OF_BURSTS = 1e-6;
+/** Bytes and credits hardly vary by chance, so a pace counts if it reaches their limit within this time. Even a short run then shows what runs out within a day. */
+const FILLING_TIME = 4 * DAY;
 
 /** @param firstCells the first cell of each period, and then the end of the last. The default is the whole windows of the run. */
 export function stocksOf(
@@ -55,7 +56,7 @@ export function stocksOf(
     const levels = totals(members, read).map(
       (area, i) => area / (grid.borders[firstCells[i + 1]!]! - grid.borders[firstCells[i]!]!),
     );
-    const share = unit === 'burst' ? GRAIN_OF_BURSTS : GRAIN_OF_SHARES;
+    const share = Math.min(GRAIN_OF_SHARES, unit === 'units' ? 1 : record.end / FILLING_TIME);
     const grain = kind === 'queue' ? 1 : Math.min(unit === 'units' ? 1 : Infinity, share * limit);
     return { group, name, kind, limit, grain, levels };
   };

@@ -309,7 +309,10 @@ function* worstSkipped(
   const worst = greatest(peaks, ({ factor }) => factor);
   if (worst === undefined || longestCycle(scenario) > 0 || next.scenario.expect.length === 0)
     return undefined;
-  const period = laterPeriod(scenario, Math.round(worst.at + (duration - warmUp) / 2));
+  // The windows of a long run may be longer than a period, which could then miss the peak.
+  const length = Math.max(step, duration - warmUp);
+  const later = laterPeriod(scenario, Math.round(worst.at + length / 2));
+  const period = withTimes(later, { warmUp: Math.min(later.warmUp, Math.round(worst.at - step / 2)) });
   return yield* trialOf(continuing(next, period), models, [next.evaluator.runs[0]!.seed]);
 }
 

@@ -23,6 +23,7 @@ import {
 import { isPermanent } from '../../sim/faults/index.js';
 import { FLOOR, GROWTH, LEAD, LENGTH, SEEDS, shareOfFloor } from '../evaluate/budget.js';
 import { operationsOf } from '../evaluate/evaluator.js';
+import { BEGINNING } from '../evaluate/stocks.js';
 import { CLEAR_FACTOR } from '../evaluate/stopping.js';
 import { mayResize } from '../run/constant-load.js';
 import {
@@ -147,7 +148,7 @@ function settling(stated: Scenario, models: Models): Procedure<Pilot> {
 function steadyPeriod(stated: Scenario, pilot: Pilot): Scenario {
   const { first, evaluator } = pilot;
   if (staysOverloaded(pilot)) return continuing(pilot, periodOfOverload(stated, pilot));
-  if (!isComplete(pilot) || !hasSettled(pilot)) return pilot.scenario;
+  if (!isComplete(pilot) || !hasSettled(pilot) || hasSlowCycle(pilot)) return pilot.scenario;
   const slowest = slowestWorkWithin(first);
   // Other seeds may take longer to react to a fault.
   const transient = (stated.faults.length > 0 ? 2 : 1) * evaluator.steadiness.stocks.transient();
@@ -156,6 +157,12 @@ function steadyPeriod(stated: Scenario, pilot: Pilot): Scenario {
   const length = Math.max(first.scenario.duration - first.scenario.warmUp, roundUp(Math.ceil(wanted)));
   return continuing(pilot, inWholeCycles(stated, warmUp, length, first));
 }
+
+/** Whether a stock has drifted in two runs, long after the transient. It then fills and empties in turn, and a short period would miss that. */
+const hasSlowCycle = ({ first, earlier = first, evaluator }: Pilot): boolean =>
+  earlier.scenario !== first.scenario &&
+  [first, earlier].every((each) => driftsOf(each).length > 0) &&
+  evaluator.steadiness.stocks.transient() < BEGINNING * earlier.scenario.duration;
 
 /** The first period that has shown an overload, but after the queues that settle. They would be taken for its cause. */
 function periodOfOverload(stated: Scenario, pilot: Pilot & { readonly earlier: Trial }): Scenario {
