@@ -1,4 +1,5 @@
 /** Tokens and credits that run out after the measured period prevent a pass. What fills without harm does not. */
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { decided } from '../support/advice.js';
 
@@ -77,4 +78,15 @@ test.each([
 ])('%s passes', async (_, nodes, client) => {
   const { verdict, followUp } = await decided(fileOf(nodes, client));
   expect([verdict, followUp?.notReached]).toEqual(['pass', undefined]);
+});
+
+// 3 KiB for each of 5 requests a second use 312 MiB in 21,300 s. The run that passes this time has windows longer than 3 min.
+test('a continued run finds the first outage that it has passed over, although that is short', async () => {
+  const text = readFileSync(
+    new URL('../corpus/verdicts/memory-fills-in-cycles.yaml', import.meta.url),
+    'utf8',
+  );
+  const { verdict, followUp } = await decided(text, { duration: '3min', runs: '3' });
+  expect(verdict).toBe('fail');
+  expect(followUp!.heldUntil_s).toBeLessThan(22_000);
 });

@@ -49,6 +49,9 @@ export function trackStocks(scenario: Scenario) {
   const examined = ({ levels }: Stock): readonly number[] =>
     batchesFrom(first()) < BATCHES.min ? [] : levels.slice(first());
 
+  const risesAfter = (window: number, stock: Stock): boolean =>
+    (riseOf(stock) ?? driftOf(stock.levels.slice(window), stock.grain, batchesFrom(window))) !== undefined;
+
   const isCreeping = (stock: Stock): boolean =>
     calmFrom <= BEGINNING * BEGINNING * duration && isHighWaterMark(stock) && riseOf(stock) !== undefined;
 
@@ -89,7 +92,7 @@ export function trackStocks(scenario: Scenario) {
       all().every((stock) =>
         calmFrom > warmUp
           ? returnsToUsual(stock, Math.floor(disturbedFrom(scenario) / step), calmFrom / step)
-          : riseOf(stock) === undefined || isCreeping(stock),
+          : !risesAfter(Math.ceil(warmUp / step), stock) || isHighWaterMark(stock),
       ),
     /** Whether a resource is saturated while work waits in an unlimited queue. A slight overload then hides in the noise. */
     isSaturated: (): boolean =>
