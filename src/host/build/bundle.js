@@ -63,7 +63,7 @@ const importsByLoader = {
  */
 const YOUNG_OBJECTS = `import { setFlagsFromString } from 'node:v8';
 setFlagsFromString('--no-allocation-site-pretenuring');
-setFlagsFromString('--heap-growing-percent=25');`;
+setFlagsFromString('--heap-growing-percent=80');`;
 
 /** Generates the ES module that loads the chunk of an entry point. */
 function entryOf({ name, fileName, exports }) {

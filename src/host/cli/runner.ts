@@ -14,6 +14,7 @@ import { createInProcess } from '../executors/in-process.js';
 import { createThreads } from '../executors/threads.js';
 import { version } from '../files/version.js';
 import { EXIT, exitOf } from './exit.js';
+import { heapGrowth } from './heap-growth.js';
 import {
   createSpeedometer,
   createTimeNotice,
@@ -89,7 +90,7 @@ export async function withRunner<T>(
   use: (runner: Runner) => Promise<T>,
 ): Promise<T> {
   const options: RunOptions = { engine, queue, shuffleTies, histories: history ? 'all' : 'needed' };
-  const here = createInProcess(options);
+  const here = createInProcess(options, heapGrowth);
   const threads = createThreads(here, options, jobs);
   /** The executor for other machines, if one was started. */
   let others: Executor | undefined;

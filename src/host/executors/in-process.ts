@@ -14,6 +14,12 @@ export interface InProcess extends Executor {
   readonly cost: { readonly lastEvents: number; readonly events: number; readonly cpuMs: number };
 }
 
+/** Is called about ten times a second during a long run, and after every run. */
+export interface RunWatcher {
+  advanced(): void;
+  ended(): void;
+}
+
 /** If a run takes less time than this, the next run of its scenario is not made interruptible, to save time. */
 const SHORT_RUN_MS = 200;
 /** An event of the compiled tier counts as this share of one of the general engine. */
@@ -21,7 +27,7 @@ const COMPILED_COST = 0.25;
 
 const ABANDONED = Symbol('the run was abandoned');
 
-export function createInProcess(options: RunOptions): InProcess {
+export function createInProcess(options: RunOptions, watcher?: RunWatcher): InProcess {
   let lastPoint: Job['point'] | undefined;
   let running: Job | undefined;
   let areRunsShort = false;
@@ -35,6 +41,7 @@ export function createInProcess(options: RunOptions): InProcess {
     const cpuBefore = process.cpuUsage();
     const listener = throttled((clock) => {
       advanced?.(clock);
+      watcher?.advanced();
       if (isOver?.()) throw ABANDONED;
     });
     const run = () => runJob(job.point, job.seed, options);
@@ -52,6 +59,7 @@ export function createInProcess(options: RunOptions): InProcess {
       throw error;
     } finally {
       running = undefined;
+      watcher?.ended();
       cost.cpuMs += process.cpuUsage(cpuBefore).user / 1000;
       areRunsShort = performance.now() - began < SHORT_RUN_MS;
       await setImmediate(); // lets Ctrl-C be handled between two runs

@@ -78,7 +78,7 @@ type Remaining = Pick<
 const REMEDIES_MAX = 3;
 const STRENGTHENING = { factor: 10, variantsMax: 6 };
 /** Confirmations may exceed the budget by this factor, so that a late find and one alternative are not lost. */
-const OVERDRAFT = { first: 2, further: 1.5 };
+const OVERDRAFT = 2;
 /** A change with this priority is a likely one. */
 const LIKELY = 0.15;
 /**
@@ -222,7 +222,7 @@ async function testPassing(
     if (passed.length === 0) break;
     for (const attempt of inOrderOfTesting(passed)) {
       const remedies = tested.filter(isRemedy);
-      const allowed = remedies.length < 2 ? OVERDRAFT.first : OVERDRAFT.further;
+      const allowed = remedies.length < 2 ? OVERDRAFT : 1;
       if (remedies.length === remediesMax || trials.spent() >= allowed) break;
       if (!remedies.some(({ moves }) => isWithin(moves, attempt.moves)))
         tested.push(...(await test(attempt, search, trials)));
@@ -314,7 +314,7 @@ async function test(generous: Attempt, search: Search, trials: Trials): Promise<
       shortfall === 'unconfirmed' ||
       shortfall === 'timing' ||
       (shortfall === 'needless' && shrunk !== generous);
-    if (!mayBeTooSmall || trials.spent() >= OVERDRAFT.first) break;
+    if (!mayBeTooSmall || trials.spent() >= OVERDRAFT) break;
   }
   return last;
 }
@@ -351,7 +351,7 @@ async function strengthen(hunted: readonly Tested[], search: Search, trials: Tri
     trials.accepts(settingsOf(moves)) && (await trials.mayPass?.(settingsOf(moves))) !== false;
   let confirmations = 0;
   for (const { joined, added } of variants) {
-    if (confirmations >= STRENGTHENING.variantsMax || trials.spent() >= OVERDRAFT.first || trials.isStopped())
+    if (confirmations >= STRENGTHENING.variantsMax || trials.spent() >= OVERDRAFT || trials.isStopped())
       break;
     if (!(await mayPass(joined))) continue;
     const isEnough = added && (await search.attempt([added]))?.isMet;
@@ -539,7 +539,7 @@ async function testUndecided({ attempts }: Search, trials: Trials): Promise<Test
   open.sort((a, b) => a.moves.length - b.moves.length);
   const tested: Tested[] = [];
   for (const { moves } of open.slice(0, UNDECIDED_MAX)) {
-    if (tested.some(isRemedy) || trials.spent() >= OVERDRAFT.first) break;
+    if (tested.some(isRemedy) || trials.spent() >= OVERDRAFT) break;
     const confirmation = await trials.confirm(settingsOf(moves));
     if (confirmation) tested.push({ ...confirmation, moves });
   }
