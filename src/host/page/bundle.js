@@ -2,8 +2,8 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { deflateSync } from 'node:zlib';
 import { build } from 'esbuild';
+import { deflate } from 'pako';
 import { licencesOf } from '../build/licences.js';
 
 /** Imports a TypeScript module, so that the page can be built without the compiler's output. */
@@ -57,9 +57,9 @@ function schema() {
   return JSON.stringify({ ...top, $defs: used }, withoutPatterns);
 }
 
-/** A part that the first paint does not need, compressed to keep the page small. */
+/** A part that the first paint does not need, compressed to keep the page small. The hash of the original zlib finds more matches than Node's. */
 const compressed = (name, text = built(`${name}.js`)) =>
-  `<script type="text/plain" id="${name}">${deflateSync(text, { level: 9 }).toString('base64')}</script>`;
+  `<script type="text/plain" id="${name}">${deflate(text, { level: 9, legacyHash: true }).toBase64()}</script>`;
 
 const PARTS = {
   policy: `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
