@@ -18,7 +18,7 @@ import { theoryOf } from './predict/theory.js';
 import { runAhead } from './run/ahead.js';
 import { continuing } from './run/earlier.js';
 import type { FinishedRun, Point } from './run/job.js';
-import type { Runner } from './run/runs.js';
+import { inAdvance, type Runner } from './run/runs.js';
 import { isSameData } from './run/same-data.js';
 import { settingText } from './run/seeds.js';
 import type { ClockListener } from './run/simulate/clock-listener.js';
@@ -47,7 +47,7 @@ export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'f
   readonly onDecision?: (result: Result) => Promise<void>;
   /** Receives a failure before reruns test which faults cause it. */
   readonly onFailure?: (outcome: Concluded) => void;
-  /** Receives the outcome before each study that adds to it. The study waits for the listener. */
+  /** Receives the outcome before each study that adds to it. Only a spare core begins the study meanwhile. */
   readonly onStudy?: (outcome: Concluded, study: 'sensitivity' | 'remedies') => unknown;
   /** Receives the outcome with the remedies so far, whenever one is confirmed. */
   readonly onRemedy?: (outcome: Concluded) => void;
@@ -230,17 +230,18 @@ async function advise(
   }
   const { isRepairable, withAdvice } = await import('./explain/interventions/advise.js');
   if (!isRepairable(result)) return outcome;
-  await request.onStudy?.(outcome, 'remedies');
   const { shortHuntOf } = await import('./hunt/remedies.js');
   // With measured inputs, a remedy is not confirmed before their uncertainty has been tested.
   const onRemedy = measuredInputs(scenario).length === 0 ? request.onRemedy : undefined;
   const onAdvice = onRemedy && ((soFar: Advised) => onRemedy(extended(outcome, soFar)));
-  const advised = await withAdvice(
-    report,
-    { ...design, onAdvice, remediesMax: request.remediesMax },
-    runner,
-    shortHuntOf(design, runner),
+  const { remediesMax } = request;
+  const search = inAdvance(runner, () =>
+    withAdvice(report, { ...design, onAdvice, remediesMax }, runner, shortHuntOf(design, runner)),
   );
+  // The first variants reach the other threads before the listener occupies this one.
+  if (runner.spare) await runner.pause?.();
+  await request.onStudy?.(outcome, 'remedies');
+  const advised = await search();
   const advice: Remedy[] = [];
   for (const remedy of advised.result.advice ?? [])
     advice.push(remedy.uncertainty ? await withOwnVerdict(remedy, design, request, runner) : remedy);

@@ -35,6 +35,12 @@ test('only a large scenario starts seeds early, once, and they are dropped if it
   expect(areOver()).toEqual([true, true]);
 });
 
+test('a scenario of medium size starts one seed early', () => {
+  const { ahead, areOver } = started();
+  ahead({ ...large, duration: 120e9 });
+  expect(areOver()).toEqual([false]);
+});
+
 test('they are kept if the next scenario continues theirs', () => {
   const { ahead, areOver } = started();
   const longer = withTimes(large, { duration: 900e9 });

@@ -11,7 +11,6 @@ import {
   Action,
   objectList,
   type Packet,
-  put,
   type Server,
   type Station,
 } from '../../../src/sim/compiled/index.js';
@@ -22,6 +21,7 @@ import { reportReplication, type Streams } from '../../kit/replication-meter.js'
 import { remember } from '../../kit/transactions/data.js';
 import { protocolParams } from '../database/streaming.js';
 import type { Ctx } from '../database/types.js';
+import { Rows } from './rows.js';
 import type { Storage } from './storage.js';
 import { responseTo, type Write, Writes } from './writes.js';
 import { WrittenKeys } from './written-keys.js';
@@ -32,23 +32,17 @@ const isWrite = (index: number): boolean => index > 1;
 /** Entries are dropped in batches of at least this size. */
 const FREED_MIN = 64;
 
-/** The value of a key at each node, in the order of the members. */
-type Row = Json[];
-
 export class Log {
-  readonly rows = new Map<Json, Row>();
   readonly written = new WrittenKeys();
-  private readonly emptyRow: Row;
   readonly lag: LagMeter;
   readonly replicas: Replica[] = [];
   /** The entries after `freed`. */
-  private entries: { readonly write: Write; readonly row: Row }[] = [];
+  private entries: Write[] = [];
   private freed = 1;
   private primary: Primary | undefined = undefined;
 
   constructor(members: readonly NodeId[], onLag: (lag: number) => void) {
     this.lag = new LagMeter(members, onLag);
-    this.emptyRow = members.map(() => null);
   }
 
   /** Starts a node. */
@@ -60,12 +54,11 @@ export class Log {
   }
 
   append(write: Write): void {
-    const { rows } = this;
     this.written.add(write.key);
-    this.entries.push({ write, row: rows.get(write.key) ?? put(rows, write.key, this.emptyRow.slice()) });
+    this.entries.push(write);
   }
 
-  at(index: number): Log['entries'][number] {
+  at(index: number): Write {
     return this.entries[index - this.freed - 1]!;
   }
 
@@ -83,8 +76,7 @@ export class Log {
 /** The log and the rows of one node. */
 abstract class Member implements Storage {
   writes: Writes | undefined = undefined;
-  /** Its place among the members. */
-  private readonly place: number;
+  private readonly rows = new Rows();
   leader: NodeId | undefined = undefined;
   last = 0;
   durable = 0;
@@ -98,7 +90,6 @@ abstract class Member implements Storage {
     readonly log: Log,
   ) {
     this.ctx = server.node.ctx;
-    this.place = server.id - this.ctx.members[0]!;
   }
 
   get servesReads(): boolean {
@@ -106,8 +97,7 @@ abstract class Member implements Storage {
   }
 
   read(key: Json): Json {
-    const { rows, written } = this.log;
-    return written.mayHave(key) ? (rows.get(key)?.[this.place] ?? null) : null;
+    return this.log.written.mayHave(key) ? this.rows.get(key) : null;
   }
 
   /** One sync at a time covers all entries so far. */
@@ -129,8 +119,8 @@ abstract class Member implements Storage {
   /** Applies the next entry, and returns it if it is a write. */
   protected applyNext(): Write | undefined {
     if (!isWrite(++this.applied)) return undefined;
-    const { write, row } = this.log.at(this.applied);
-    row[this.place] = write.value;
+    const write = this.log.at(this.applied);
+    this.rows.set(write.key, write.value);
     if (this.server.tier.world.storedValues !== undefined)
       this.ctx.version(write.key, write.value, [this.applied]);
     return write;

@@ -126,5 +126,5 @@ export const shareOfFloor = (operations: number, work: number): number =>
   Math.max(operations / FLOOR.operations, work / FLOOR.work);
 
 /** The number of seeds that a sample may have, if each is `work` and `left` remains of the ceiling. */
-export const seedsWithin = (left: number, work: number): number =>
-  Math.min(SEEDS.max, Math.max(SEEDS.min, Math.floor((ALLOWANCE.sample * left) / Math.max(1, work))));
+export const seedsWithin = (left: number, work: number, least: number = SEEDS.min): number =>
+  Math.min(SEEDS.max, Math.max(least, Math.floor((ALLOWANCE.sample * left) / Math.max(1, work))));

@@ -173,7 +173,7 @@ export async function adviseHunt(
         shortfall: found.shortfall,
       };
     },
-    effectOf: () => ({ verdict: 'inconclusive', seeds: known }),
+    effectOf: async () => ({ verdict: 'inconclusive', seeds: known }),
     runs: () => hunter.runs + bench.runs,
     spent: () => variants / VARIANTS_MAX,
     isStopped: () => runner.stopped || !inTime(),

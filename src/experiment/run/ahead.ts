@@ -10,6 +10,9 @@ import type { Runner } from './runs.js';
 import { isSameData } from './same-data.js';
 import { needsPilots } from './warm-up.js';
 
+/** After a run of this many operations, a command starts one worker anyway. Further threads pay off only for larger runs. */
+const OPERATIONS_MIN = 100_000;
+
 /**
  * Returns a function that takes the scenario of the next run, or none at the end. If that continues the previous one, the
  * seeds go on too. Otherwise their runs are dropped.
@@ -26,8 +29,8 @@ export function runAhead(
     const [earlier] = scenario?.timing?.earlier ?? [];
     const goesOn = earlier?.isPast === false && earlier.duration === previous?.duration;
     wanted = scenario ? [...(goesOn ? wanted : []), scenario] : [];
-    if (!scenario || !runner.spare || !isLarge(scenario) || needsPilots(scenario)) return;
-    for (const seed of seeds) {
+    if (!scenario || !runner.spare || !isLarge(scenario, OPERATIONS_MIN) || needsPilots(scenario)) return;
+    for (const seed of isLarge(scenario) ? seeds : seeds.slice(0, 1)) {
       const job = { point: { ...point, scenario }, seed };
       const run = () => runner.spare!(job, () => runner.stopped || !wanted.includes(scenario));
       // An error is reported if the run turns out to be needed.

@@ -110,5 +110,5 @@ function scaledBy({ name, count, arrivals }: ClientGroup, factor: number): Setti
 /** A run of this many operations takes several times as long as the start of a thread. */
 const LARGE_OPERATIONS = 250_000;
 
-export const isLarge = ({ clients, duration }: Scenario): boolean =>
-  sumOf(clients, ({ arrivals }) => rateOf(arrivals, 0) ?? 0) * duration >= LARGE_OPERATIONS * SECOND;
+export const isLarge = ({ clients, duration }: Scenario, operations = LARGE_OPERATIONS): boolean =>
+  sumOf(clients, ({ arrivals }) => rateOf(arrivals, 0) ?? 0) * duration >= operations * SECOND;

@@ -49,7 +49,8 @@ function withOpenRun<T>(
     options.engine === 'general',
   ];
   // No variable holds the other entries, because the runs that are closed below must be freed while this one goes on.
-  const isAlike = (each: Entry) => isSameData(each.system, system);
+  const alike = new Set(entries.map((each) => each.system).filter((each) => isSameData(each, system)));
+  const isAlike = (each: Entry) => each.system === system || alike.has(each.system);
   const count = entries.filter(isAlike).length;
   const isFirst = entries.every((each) => !each.isFirst || each.options.seed === seed || !isAlike(each));
   const known = entries
@@ -87,7 +88,7 @@ export const simulateOrContinue: typeof simulate = (scenario, models, options) =
 function identityOf(stated: Scenario, models: Models, options: SimulateOptions): unknown {
   const scenario = asSimulated(stated, options.seed);
   const { warmUp, warmUpBy, duration, timing, stopsIfHopeless, maxEvents, faults, ...rest } = scenario;
-  return [rest, entriesOf(faults), preparationFor(scenario, models, options) && preparedAt(scenario)];
+  return [entriesOf(faults), rest, preparationFor(scenario, models, options) && preparedAt(scenario)];
 }
 
 /** Node and Chromium tell the size of the heap. Elsewhere only the last run stays open. */

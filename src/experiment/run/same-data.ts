@@ -1,5 +1,7 @@
 /** Compares the inputs of runs by their content. */
 
+type Fields = Readonly<Record<string, unknown>>;
+
 /**
  * Whether two values have the same content in the same order. The order of keys counts, because it can change a run.
  * Functions and instances of classes may have hidden state, so they are equal only to themselves.
@@ -7,16 +9,22 @@
 export function isSameData(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
-  if (Object.getPrototypeOf(a) !== Object.getPrototypeOf(b)) return false;
-  const ofA = itemsOf(a);
-  const ofB = itemsOf(b);
-  if (ofA === undefined || ofA.length !== ofB?.length) return false;
-  return ofA.every((item, i) => isSameData(item, ofB[i]));
+  const prototype = Object.getPrototypeOf(a);
+  if (prototype !== Object.getPrototypeOf(b)) return false;
+  if (Array.isArray(a)) return areSameItems(a, b as unknown[]);
+  if (prototype === Object.prototype || prototype === null) return haveSameFields(a as Fields, b as Fields);
+  const isCollection =
+    Symbol.iterator in a && (a instanceof Map || a instanceof Set || ArrayBuffer.isView(a));
+  return isCollection && areSameItems([...(a as Iterable<unknown>)], [...(b as Iterable<unknown>)]);
 }
 
-function itemsOf(data: object): readonly unknown[] | undefined {
-  if (Symbol.iterator in data && (data instanceof Map || data instanceof Set || ArrayBuffer.isView(data)))
-    return [...(data as Iterable<unknown>)];
-  if (Array.isArray(data)) return data;
-  return [Object.prototype, null].includes(Object.getPrototypeOf(data)) ? Object.entries(data) : undefined;
+const areSameItems = (a: readonly unknown[], b: readonly unknown[]): boolean =>
+  a.length === b.length && a.every((item, i) => isSameData(item, b[i]));
+
+function haveSameFields(a: Fields, b: Fields): boolean {
+  const keys = Object.keys(a);
+  const others = Object.keys(b);
+  return (
+    keys.length === others.length && keys.every((key, i) => key === others[i] && isSameData(a[key], b[key]))
+  );
 }

@@ -4,6 +4,7 @@
  * The time of a fault is only an example. More seeds do not vary it, nor the work that runs on a schedule.
  */
 
+import { usedShare } from '../../analysis/results/subject.js';
 import { isIdle } from '../../analysis/run-record.js';
 import { numbersFrom } from '../../kernel/collect.js';
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
@@ -12,6 +13,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { entriesOf, isMovable, withTimes } from '../../scenario/timing.js';
 import { ceilingOf, FLOOR, LEAD, MOVES, SEEDS, seedsWithin } from '../evaluate/budget.js';
+import { CLEAR_FACTOR } from '../evaluate/stopping.js';
 import { ARRIVAL, regularWork } from '../run/course.js';
 import { schedulesOf } from '../run/schedules.js';
 import { type Findings, firmReasonsOf, missedIn, type Probe, withFacts } from './findings.js';
@@ -40,9 +42,7 @@ function* moveFaults(found: Findings, inquiry: Inquiry): Procedure<Findings> {
   const { measured } = found;
   const { scenario, evaluator } = measured;
   const { models, scenario: stated } = inquiry;
-  // Large runs get fewer moves, because a busy system always has random work in progress.
-  const work = inquiry.isScreening ? (FLOOR.work * SEEDS.min) / FLOOR.seeds : FLOOR.work;
-  const count = Math.min(MOVES.max, seedsWithin(Math.min(ceilingOf(scenario), work), costOf(measured)));
+  const count = countOf(measured, inquiry);
   const suspects: { readonly trial: Trial; readonly size: number }[] = [];
   let tried = 0;
   // The seeds take turns, because one of them may be lucky at every time.
@@ -73,6 +73,22 @@ function* moveFaults(found: Findings, inquiry: Inquiry): Procedure<Findings> {
       return missedIn(missed, own, { moved: { from_s: timeOf(measured), to_s: timeOf(missed) } });
   }
   return own;
+}
+
+/** Large runs get fewer moves, because a busy system always has random work in progress. */
+function countOf(measured: Trial, { isScreening, stopping }: Inquiry): number {
+  const { scenario, evaluator } = measured;
+  const work = Math.min(
+    ceilingOf(scenario),
+    isScreening ? (FLOOR.work * SEEDS.min) / FLOOR.seeds : FLOOR.work,
+  );
+  const isFarFromBounds = evaluator
+    .expectations()
+    .every(({ metric }) => metric?.value != null && CLEAR_FACTOR * usedShare(metric) <= 1);
+  // Then only a fault that happens to meet a timer can have been lucky, and any other time shows that.
+  const least =
+    stopping?.isScreening && isFarFromBounds && regularWork(scenario).length === 0 ? 1 : SEEDS.min;
+  return Math.min(MOVES.max, seedsWithin(work, costOf(measured), least));
 }
 
 /** The expectations that apply at any time of the faults. A bound on their own period does, even if it describes their effect. */

@@ -16,6 +16,7 @@ import { assumptionsOf } from '../../scenario/assumptions.js';
 import { boundedBy } from '../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import { inWords, subjectInWords } from '../../scenario/expectations/words.js';
+import type { Setting } from '../../scenario/settings.js';
 import type { LoadedScenario, ScenarioFile } from '../../scenario/source.js';
 import { faultList } from '../../sim/faults/index.js';
 import { tryFolder } from '../files/read-write.js';
@@ -50,12 +51,15 @@ export async function reportDesign(file: string, options: DesignOptions): Promis
   const loaded = await source.load(settings);
   tryFolder(out);
   const output = createOutput(options);
+  const objectives = objectivesIn(source, loaded, settings);
   const versionOf = (ran: Concluded, parts: Parts): Version<DesignResult> => {
-    const result = designOf(source, loaded, ran.result, parts, options);
-    const assumptions = assumptionsOf({ ...loaded, scenario: ran.scenario });
+    const result = designOf(source.file, objectives, ran.result, parts, options);
     const contents = () =>
       withReport(new Map(), { out, report: true }, ({ renderDesign }) =>
-        renderDesign(result, ran.report, { ...options, assumptions }),
+        renderDesign(result, ran.report, {
+          ...options,
+          assumptions: assumptionsOf({ ...loaded, scenario: ran.scenario }),
+        }),
       );
     return { result, place: { home: out }, text: designSummarySoFar, contents };
   };
@@ -105,22 +109,14 @@ export async function reportDesign(file: string, options: DesignOptions): Promis
 }
 
 function designOf(
-  source: ScenarioFile,
-  loaded: LoadedScenario,
+  file: string,
+  objectives: DesignResult['objectives'],
   run: DesignResult['run'],
   parts: Parts,
   options: DesignOptions,
 ): DesignResult {
   const { seed, runs, set = [] } = options;
   const { scenario, question, version, seeds } = run;
-  const texts = new Set([
-    ...loaded.scenario.expect.map(({ text }) => text),
-    ...objectivesOf(loaded.scenario),
-  ]);
-  const { expect } = source.loadAgain([
-    ...settingsOf(set),
-    { path: 'expect', value: JSON.stringify([...texts]) },
-  ]).scenario;
   const flags = [
     seed && ` --seed ${quoted(seed)}`,
     runs && ` --runs ${runs}`,
@@ -132,12 +128,18 @@ function designOf(
     question,
     version,
     seeds,
-    objectives: expect.map(objectiveOf),
+    objectives,
     run,
     ...parts,
-    rerun: `foretell report ${quoted(source.file)}${flags.join('')}`,
+    rerun: `foretell report ${quoted(file)}${flags.join('')}`,
     files: {},
   };
+}
+
+function objectivesIn(source: ScenarioFile, { scenario }: LoadedScenario, settings: readonly Setting[]) {
+  const texts = new Set([...scenario.expect.map(({ text }) => text), ...objectivesOf(scenario)]);
+  const all = { path: 'expect', value: JSON.stringify([...texts]) };
+  return source.loadAgain([...settings, all]).scenario.expect.map(objectiveOf);
 }
 
 function objectiveOf(expectation: Expectation): DesignResult['objectives'][number] {

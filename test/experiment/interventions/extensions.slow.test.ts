@@ -1,9 +1,9 @@
 /** A remedy that only adds changes to another remedy is not listed. */
 import { expect, test } from 'vitest';
-import { screenOf } from '../../../src/experiment/explain/interventions/advise.js';
 import { createBench } from '../../../src/experiment/explain/interventions/bench.js';
 import { candidatesOf } from '../../../src/experiment/explain/interventions/candidates.js';
 import { searchRemedies } from '../../../src/experiment/explain/interventions/remedies.js';
+import { screenOf } from '../../../src/experiment/explain/interventions/screen.js';
 import { sourceOfText } from '../../support/advice.js';
 import { runnerOf } from '../../support/runner.js';
 

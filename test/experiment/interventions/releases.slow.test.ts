@@ -1,9 +1,9 @@
 /** A stall that a release causes is traced to the setting that governs it. */
 import { expect, test } from 'vitest';
-import { screenOf } from '../../../src/experiment/explain/interventions/advise.js';
 import { createBench } from '../../../src/experiment/explain/interventions/bench.js';
 import { candidatesOf } from '../../../src/experiment/explain/interventions/candidates.js';
 import { searchRemedies } from '../../../src/experiment/explain/interventions/remedies.js';
+import { screenOf } from '../../../src/experiment/explain/interventions/screen.js';
 import { advised, remedyPaths, sourceOfText } from '../../support/advice.js';
 import { eventsNamed, meanIn } from '../../support/findings.js';
 import { runnerOf } from '../../support/runner.js';

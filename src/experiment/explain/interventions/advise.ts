@@ -1,13 +1,12 @@
 /** Explains a failed experiment, and finds the changes that make it pass. */
 
-import { valuesNeeded } from '../../../analysis/metrics/histogram.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import type { ExpectationResult, ReportData, Result } from '../../../analysis/results/result.js';
 import { isCost } from '../../../analysis/results/subject.js';
 import { greatest } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { isCorrectness } from '../../../scenario/expectations/bounded.js';
-import { type Expectation, isMetric } from '../../../scenario/expectations/index.js';
+import type { Expectation } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
@@ -40,7 +39,8 @@ import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
 import { type Confirmation, type Effect, type Listener, searchRemedies, type Trials } from './remedies.js';
 import { failsMore, losesTooMany, scorerOf, usedBy } from './score.js';
-import { GAIN_MIN, type Screen } from './search.js';
+import { SCREEN_SEEDS_MAX, screenOf, shortened } from './screen.js';
+import { GAIN_MIN, type Screen, settingsOf } from './search.js';
 
 /** Prepares the checks of safety for the failure of the run with this seed. */
 export type ShortHunt = (bench: Bench, clues: Clues, seed: string) => SafetyChecks;
@@ -58,8 +58,6 @@ interface SafetyChecks {
 
 /** A search tries new changes for as much of its budget as a sample in the general engine may use, but within these numbers of runs. */
 const SEARCH_RUNS = { runsMin: 28, runsMax: 120 };
-/** The most seeds on which variants are compared. More than one is used only if one does not show the failure. */
-const SCREEN_SEEDS_MAX = 8;
 /** The runs of a large confirmation. Only a bound that needs a large sample, or a rare failure, gets more than `close`. */
 const CONFIRMATION_RUNS = { min: 3, usual: 6, close: 12, max: 24 };
 
@@ -96,7 +94,12 @@ export async function withAdvice(
   const bench = benchOf(design, 'searching for a remedy');
   const screen = await screenOf(bench, clues, seeds);
   const safety = screen && hunt?.(bench, clues, detail.seed);
-  const trials = screen && trialsOf({ design, bench, benchOf, clues, screen, result, runner, safety });
+  const trials =
+    screen &&
+    trialsOf(
+      { design, bench, benchOf, clues, screen, result, runner, safety },
+      await shortened(screen, bench, clues),
+    );
   const diagnosis = { causes: [], tried: [], runs: 0, complete: false };
   if (trials === undefined) return { ...report, result: { ...result, advice: [], diagnosis } };
   const candidates = candidatesOf(design).filter(isWanted);
@@ -173,47 +176,6 @@ const costlyGroups = ({ errorBudgets }: Result): readonly string[] | undefined =
     causes.flatMap(({ minutes, groups }) => (3 * minutes.value >= causes[0]!.minutes.value ? groups : [])),
   );
 
-/** A race drops a variant once it has twice the bad operations that a bound allows, and a third of those of the failure. */
-const LOSER = { factor: 2, shareOfFailure: 1 / 3 };
-
-/** Compares variants on the fewest of these seeds that show the failure. Returns `undefined` if it is interrupted. */
-export async function screenOf(
-  bench: Bench,
-  { scenario, failed, isOfSafety }: Clues,
-  all: readonly string[],
-): Promise<Screen | undefined> {
-  for (let count = 1; ; count *= 2) {
-    const seeds = all.slice(0, count);
-    const [observed] = await bench.observe([[]], seeds);
-    if (observed === undefined) return undefined;
-    const score = scorerOf(observed, failed, isOfSafety);
-    const isShown =
-      !score(observed).isMet &&
-      failed.every((i) => isMeasurable(scenario.expect[i]!, observed.expectations[i]!));
-    if (isShown || count >= Math.min(SCREEN_SEEDS_MAX, all.length))
-      return {
-        base: score(observed),
-        accepts: (changes) => bench.load(changes) !== undefined,
-        async score(variants, isRace) {
-          const misses = (LOSER.shareOfFailure * observed.missed * observed.operations) / seeds.length;
-          const stops = isRace && { factor: LOSER.factor * seeds.length, misses };
-          return (await bench.observe(variants, seeds, undefined, stops)).map(
-            (each) =>
-              each &&
-              (each.reasons.some(({ kind }) => kind === 'stopped') && isRace
-                ? { ...score(observed), isMet: false, observation: each, isDropped: true }
-                : score(each)),
-          );
-        },
-      };
-  }
-}
-
-/** Failures can violate a percentile in a sample that is too small to show a pass. */
-const isMeasurable = (bound: Expectation, { metric, checked }: ExpectationResult): boolean =>
-  metric?.missing !== 'too few' &&
-  !(isMetric(bound) && bound.metric.kind === 'quantile' && checked < valuesNeeded(bound.metric.quantile));
-
 interface Setup {
   readonly design: Editable;
   readonly bench: Bench;
@@ -225,7 +187,8 @@ interface Setup {
   readonly safety: SafetyChecks | undefined;
 }
 
-function trialsOf(setup: Setup): Trials {
+/** @param brief the screen of the search, whose runs may be shorter than those of the failure */
+function trialsOf(setup: Setup, brief: Screen): Trials {
   const { design, bench, clues, screen, result, runner, safety } = setup;
   const base = screen.base.observation;
   const { seeds } = base;
@@ -255,9 +218,12 @@ function trialsOf(setup: Setup): Trials {
     };
   };
   const trials: Trials = {
-    ...screen,
+    ...brief,
     isOfProperty: clues.isOfSafety || clues.failed.some((i) => isSafety(clues.scenario.expect[i]!)),
-    effectOf: (after) => compared(base, after, improvedMetric(base, after, subject, missed)),
+    async effectOf({ moves, observation }) {
+      const [after] = brief === screen ? [observation] : await bench.observe([settingsOf(moves)], seeds);
+      return after && compared(base, after, improvedMetric(base, after, subject, missed));
+    },
     ...(safety && { mayPass: safety.mayPass }),
     async confirm(changes, hasLarger = false): Promise<Confirmation | undefined> {
       const tested = await testFresh(changes, hasLarger, setup);
@@ -357,14 +323,14 @@ async function testFresh(
   const { bench, clues, screen, result } = setup;
   const seeds = freshSeeds(Math.max(CONFIRMATION_RUNS.max, affordableRuns(setup)));
   const wanted = (evaluator: Evaluator) => runsWanted(evaluator, hasLarger, setup);
-  const [[after]] = await Promise.all([bench.observe([changes], seeds, wanted), bench.prepare(changes)]);
+  const [[after]] = await Promise.all([bench.observe([changes], seeds, { wanted }), bench.prepare(changes)]);
   if (after === undefined) return undefined;
   // The new seeds may be easier or harder, so they are also run without the change. Only a harm needs all of them.
   const mayHarm = losesTooMany(screen.base.observation, after, clues.isOfSafety);
   const known = mayHarm ? undefined : failureOnAnySeed(setup);
   const [before] = known
     ? [known]
-    : await bench.observe([[]], after.seeds, mayHarm ? undefined : untilFailed);
+    : await bench.observe([[]], after.seeds, mayHarm ? {} : { wanted: untilFailed });
   if (before === undefined) return undefined;
   const seen = { before, after, verdict: after.verdict };
   if (after.verdict === 'fail' || clues.failed.some((i) => isClose(after.expectations[i]!)))

@@ -17,22 +17,25 @@ import { checking } from '../../verdict/trials.js';
 import { runProcedure, runVariant, runVariants, withChosenTimes } from '../../verdict/variants.js';
 import { type Decision, decide } from '../../verdict/verdict.js';
 import type { Editable } from './candidate.js';
+import type { Excerpt } from './excerpt.js';
 import { type Observation, observationOf } from './observation.js';
+
+interface Observing {
+  /** Returns the number of runs that a variant needs. By default it uses all seeds, with a limit on events. */
+  readonly wanted?: ((evaluator: Evaluator) => number) | undefined;
+  /** Ends the runs of a variant as soon as one of them is hopeless. */
+  readonly stopsIfHopeless?: Scenario['stopsIfHopeless'];
+  readonly excerpt?: Excerpt | undefined;
+}
 
 export interface Bench {
   /** The scenario with these changes, or `undefined` if the parser rejects them or they contradict each other. */
   load(changes: readonly Setting[]): LoadedScenario | undefined;
-  /**
-   * Runs valid variants side by side. A variant has no observation if the command is interrupted, or if its runs fail.
-   *
-   * @param wanted returns the number of runs that a variant needs; by default it uses all seeds, with a limit on events
-   * @param stopsIfHopeless ends the runs of a variant as soon as one of them is hopeless
-   */
+  /** Runs valid variants side by side. A variant has no observation if the command is interrupted, or if its runs fail. */
   observe(
     variants: readonly (readonly Setting[])[],
     seeds: readonly string[],
-    wanted?: (evaluator: Evaluator) => number,
-    stopsIfHopeless?: Scenario['stopsIfHopeless'],
+    options?: Observing,
   ): Promise<readonly (Observation | undefined)[]>;
   /** The verdict of the file with these changes, at its own times. There is none if the runs do not finish. */
   decide(
@@ -89,7 +92,7 @@ export function createBench(
     update: (_, before, clocks) => line.update(runs, before, clocks),
     end: line.end,
   };
-  const observe: Bench['observe'] = async (variants, seeds, wanted, stopsIfHopeless) => {
+  const observe: Bench['observe'] = async (variants, seeds, { wanted, stopsIfHopeless, excerpt } = {}) => {
     const observations = variants.map((): Observation | undefined => undefined);
     const collect = (point: Point) =>
       collectorOf(point, seeds.length, stopsIfHopeless ? untilStopped : wanted);
@@ -97,7 +100,9 @@ export function createBench(
       variants.map((changes, i) => pointOf(changes, i, changes.length > 0 && !wanted)),
     );
     const plan = {
-      variants: points.map((each) => stoppingAt(stopsIfHopeless, each)),
+      variants: points.map((each) =>
+        stoppingAt(stopsIfHopeless, excerpt ? { ...each, scenario: excerpt(each.scenario) } : each),
+      ),
       seeds,
       collect,
       isPart: true,
@@ -114,7 +119,8 @@ export function createBench(
       if (!isComplete || collector.evaluator.runs.length === 0) continue;
       const observation = observationOf(variant.scenario, collector.evaluator);
       observations[variant.index] = observation;
-      if (!isChanged) eventsMax = Math.ceil(EVENTS.factor * observation.events) + EVENTS.extra;
+      if (!isChanged && !stopsIfHopeless)
+        eventsMax = Math.ceil(EVENTS.factor * observation.events) + EVENTS.extra;
     }
     return observations;
   };

@@ -6,6 +6,7 @@ import { queueLengthsOf, utilisationOf, utilisationsOf } from '../../../analysis
 import { wholeWindows } from '../../../analysis/metrics/windows.js';
 import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { sumOf } from '../../../kernel/collect.js';
+import type { Instant } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Evaluator } from '../../evaluate/evaluator.js';
 import { type Goodput, goodputOf, totalOf } from '../../evaluate/goodput.js';
@@ -31,6 +32,9 @@ export interface Observation extends Outcome {
   readonly disconnected: readonly [mean: number, last: number];
   /** The share that failed or missed a latency bound. It still changes when a percentile does not. */
   readonly missed: number;
+  readonly warmUp: Instant;
+  /** The time by which nearly all of these misses have occurred. */
+  readonly missedUntil: Instant;
   /** The largest share of its work that a resource has left in its queue. */
   readonly unfinished: number;
   readonly cost: { readonly unit: string; readonly value: number } | undefined;
@@ -82,6 +86,8 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
     failed: shareWithout('succeeded'),
     disconnected: disconnectedIn(scenario, runs),
     missed: shareWithout('good'),
+    warmUp: scenario.warmUp,
+    missedUntil: windowsWithMisses(windows) * merged.step,
     unfinished: Math.max(
       0,
       ...relevantResources(scenario, merged).map(
@@ -96,6 +102,15 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
       .map(({ digest, events, evaluations }) => fingerprintOf({ digest, events, evaluations }))
       .join(),
   };
+}
+
+const NEARLY_ALL = 0.95;
+
+function windowsWithMisses(windows: readonly Goodput[]): number {
+  let left = NEARLY_ALL * sumOf(windows, ({ offered, good }) => offered - good);
+  let count = 0;
+  for (; left > 0; count++) left -= windows[count]!.offered - windows[count]!.good;
+  return count;
 }
 
 function disconnectedIn({ clients }: Scenario, runs: Evaluator['runs']): Observation['disconnected'] {

@@ -45,8 +45,8 @@ export interface Trials extends Screen {
   uncertaintyOf?(moves: readonly Move[]): Promise<Remedy['uncertainty']>;
   /** Whether changes pass the cases in which hunts have refuted others. This is much cheaper than `confirm`. */
   mayPass?(changes: readonly Setting[]): Promise<boolean>;
-  /** Describes the effect of a change on the failure. */
-  effectOf(observation: Observation): Effect;
+  /** Describes the effect of a change on the failure. Returns `undefined` if that needs runs, and they do not finish. */
+  effectOf(attempt: Attempt): Promise<Effect | undefined>;
   /** The number of runs so far. */
   runs(): number;
   /** The share of the budget that is spent. Beyond 1, no new variant is tried. */
@@ -487,23 +487,14 @@ async function closestOf(
   );
   const best = greatest(helpful, (each) => helpOf(each) - GAIN_MIN * each.moves.length);
   if (best === undefined || trials.isStopped()) return undefined;
-  if (best.isMet)
-    return {
-      moves: best.moves,
-      effect: trials.effectOf(best.observation),
-      shortfall: best.isHarmful ? 'harms' : 'unconfirmed',
-    };
-  const { moves, observation } = await smallest(
-    best,
-    search,
-    (each) => !each.isHarmful && helpOf(each) >= (1 - GAIN_LOSS_MAX) * helpOf(best),
-  );
-  return {
-    moves,
-    effect: trials.effectOf(observation),
-    shortfall: 'misses',
-    remaining: remainingIn(observation),
-  };
+  const keepsGain = (each: Attempt) => !each.isHarmful && helpOf(each) >= (1 - GAIN_LOSS_MAX) * helpOf(best);
+  const closest = best.isMet ? best : await smallest(best, search, keepsGain);
+  const { moves, observation } = closest;
+  const effect = await trials.effectOf(closest);
+  if (effect === undefined) return undefined;
+  return best.isMet
+    ? { moves, effect, shortfall: best.isHarmful ? 'harms' : 'unconfirmed' }
+    : { moves, effect, shortfall: 'misses', remaining: remainingIn(observation) };
 }
 
 /** Returns a function that tells how much of the failure a variant removes, from 0 to 1. */

@@ -148,9 +148,9 @@ async function savingOf(candidate: Candidate, study: Study): Promise<Remedy[]> {
   );
   const passing = crossing!.answer!;
   for (const moves of valid.slice(0, passing).slice(-2).reverse()) {
-    const [after] = await bench.observe([settingsOf(moves)], freshSeeds(sample.seedsMax), ({ wanted }) =>
-      Math.max(sample.seeds, wanted),
-    );
+    const [after] = await bench.observe([settingsOf(moves)], freshSeeds(sample.seedsMax), {
+      wanted: ({ wanted }) => Math.max(sample.seeds, wanted),
+    });
     const costsMore = (after?.cost?.value ?? 0) > (1 + NEGLIGIBLE) * (base.cost?.value ?? 0);
     if (after?.verdict === 'pass' && keepsMargins(base, after) && !costsMore)
       return [changeOf(moves, after, study)];

@@ -1,0 +1,81 @@
+/** Compares variants with a failure on a few common seeds, and stops those that have lost. */
+
+import { valuesNeeded } from '../../../analysis/metrics/histogram.js';
+import type { ExpectationResult } from '../../../analysis/results/result.js';
+import { type Expectation, isMetric } from '../../../scenario/expectations/index.js';
+import type { Bench } from './bench.js';
+import { type Excerpt, excerptOf } from './excerpt.js';
+import type { Observation } from './observation.js';
+import type { Clues } from './priority.js';
+import { scorerOf, usedBy } from './score.js';
+import type { Screen } from './search.js';
+
+/** The most seeds on which variants are compared. More than one is used only if one does not show the failure. */
+export const SCREEN_SEEDS_MAX = 8;
+
+/** A race drops a variant once it has twice the bad operations that a bound allows, and a third of those of the failure. */
+const LOSER = { factor: 2, shareOfFailure: 1 / 3 };
+
+/** Uses the fewest of these seeds that show the failure. Returns `undefined` if it is interrupted. */
+export async function screenOf(
+  bench: Bench,
+  clues: Clues,
+  all: readonly string[],
+): Promise<Screen | undefined> {
+  const { scenario, failed, isOfSafety } = clues;
+  for (let count = 1; ; count *= 2) {
+    const [observed] = await bench.observe([[]], all.slice(0, count));
+    if (observed === undefined) return undefined;
+    const isShown =
+      !scorerOf(observed, failed, isOfSafety)(observed).isMet &&
+      failed.every((i) => isMeasurable(scenario.expect[i]!, observed.expectations[i]!));
+    if (isShown || count >= Math.min(SCREEN_SEEDS_MAX, all.length))
+      return screenAgainst(observed, all.slice(0, count), bench, clues);
+  }
+}
+
+/** Failures can violate a percentile in a sample that is too small to show a pass. */
+const isMeasurable = (bound: Expectation, { metric, checked }: ExpectationResult): boolean =>
+  metric?.missing !== 'too few' &&
+  !(isMetric(bound) && bound.metric.kind === 'quantile' && checked < valuesNeeded(bound.metric.quantile));
+
+/** An excerpt shows a failure if each missed bound is used as much as in the whole run, within this factor. */
+const ALIKE = 1.25;
+
+/** The same screen with shorter runs, if an excerpt shows the failure. */
+export async function shortened(whole: Screen, bench: Bench, clues: Clues): Promise<Screen> {
+  const { observation: failure } = whole.base;
+  const excerpt = excerptOf(failure, clues);
+  const [brief] = excerpt ? await bench.observe([[]], failure.seeds, { excerpt }) : [];
+  const isAlike = (i: number) => {
+    const [own, usual] = [brief!, failure].map(({ expectations }) => usedBy(expectations[i]!));
+    return own! > 1 && own! < ALIKE * usual! && usual! < ALIKE * own!;
+  };
+  const isShown = brief && clues.failed.length > 0 && clues.failed.every(isAlike);
+  return isShown ? screenAgainst(brief, failure.seeds, bench, clues, excerpt) : whole;
+}
+
+function screenAgainst(
+  failure: Observation,
+  seeds: readonly string[],
+  bench: Bench,
+  { failed, isOfSafety }: Clues,
+  excerpt?: Excerpt,
+): Screen {
+  const score = scorerOf(failure, failed, isOfSafety);
+  const base = score(failure);
+  const misses = (LOSER.shareOfFailure * failure.missed * failure.operations) / seeds.length;
+  const race = { excerpt, stopsIfHopeless: { factor: LOSER.factor * seeds.length, misses } };
+  return {
+    base,
+    accepts: (changes) => bench.load(changes) !== undefined,
+    async score(variants, isRace) {
+      const all = await bench.observe(variants, seeds, isRace ? race : { excerpt });
+      return all.map((each) =>
+        isRace && each?.reasons.some(({ kind }) => kind === 'stopped')
+          ? { ...base, isMet: false, observation: each, isDropped: true }
+          : each && score(each),
+      );
+    },
+  };
+}
