@@ -18,7 +18,7 @@ import { theoryOf } from './predict/theory.js';
 import { runAhead } from './run/ahead.js';
 import { continuing } from './run/earlier.js';
 import type { FinishedRun, Point } from './run/job.js';
-import { inAdvance, type Runner } from './run/runs.js';
+import type { Runner } from './run/runs.js';
 import { isSameData } from './run/same-data.js';
 import { settingText } from './run/seeds.js';
 import type { ClockListener } from './run/simulate/clock-listener.js';
@@ -234,14 +234,15 @@ async function advise(
   // With measured inputs, a remedy is not confirmed before their uncertainty has been tested.
   const onRemedy = measuredInputs(scenario).length === 0 ? request.onRemedy : undefined;
   const onAdvice = onRemedy && ((soFar: Advised) => onRemedy(extended(outcome, soFar)));
-  const { remediesMax } = request;
-  const search = inAdvance(runner, () =>
-    withAdvice(report, { ...design, onAdvice, remediesMax }, runner, shortHuntOf(design, runner)),
-  );
-  // The first variants reach the other threads before the listener occupies this one.
-  if (runner.spare) await runner.pause?.();
-  await request.onStudy?.(outcome, 'remedies');
-  const advised = await search();
+  const announce = () => request.onStudy?.(outcome, 'remedies');
+  if (!runner.spare) await announce();
+  const failing = {
+    ...design,
+    onAdvice,
+    remediesMax: request.remediesMax,
+    meanwhile: runner.spare && announce,
+  };
+  const advised = await withAdvice(report, failing, runner, shortHuntOf(design, runner));
   const advice: Remedy[] = [];
   for (const remedy of advised.result.advice ?? [])
     advice.push(remedy.uncertainty ? await withOwnVerdict(remedy, design, request, runner) : remedy);

@@ -174,7 +174,7 @@ export async function adviseHunt(
       };
     },
     effectOf: async () => ({ verdict: 'inconclusive', seeds: known }),
-    runs: () => hunter.runs + bench.runs,
+    runs: () => hunter.runs + bench.counts.runs,
     spent: () => variants / VARIANTS_MAX,
     isStopped: () => runner.stopped || !inTime(),
   };

@@ -21,7 +21,7 @@ test('a change does not repeat the longer pilot run that has shown an overload',
   const bench = createBench({ source, settings: [] }, 'test', runnerOf(), shown);
   const inert = [{ path: 'nodes.api.params.queueLimit', value: '1000000' }];
   await bench.observe([inert], ['1'], { stopsIfHopeless: { factor: 1, misses: 0 } });
-  expect(bench.wholeRuns).toBeLessThan(0.5);
+  expect(bench.counts.wholeRuns).toBeLessThan(0.5);
 
   const [before, after] = await bench.observe([[], inert], ['1']);
   expect(after!.digest).toBe(before!.digest);

@@ -75,6 +75,8 @@ export interface Failing extends Editable {
   readonly shown: Scenario;
   readonly onAdvice?: Listener['onAdvice'] | undefined;
   readonly remediesMax?: number | undefined;
+  /** Work for this thread, while a spare core runs the first variants. */
+  readonly meanwhile?: (() => unknown) | undefined;
 }
 
 /** Adds causes and remedies to the report of a repairable failure. `isWanted` restricts the changes to try. */
@@ -104,13 +106,10 @@ export async function withAdvice(
   if (trials === undefined) return { ...report, result: { ...result, advice: [], diagnosis } };
   const candidates = candidatesOf(design).filter(isWanted);
   const { onAdvice } = design;
-  const advised = await searchRemedies(
-    candidates,
-    clues,
-    trials,
-    onAdvice && { onAdvice },
-    design.remediesMax,
-  );
+  const [advised] = await Promise.all([
+    searchRemedies(candidates, clues, trials, onAdvice && { onAdvice }, design.remediesMax),
+    design.meanwhile && runner.pause?.().then(design.meanwhile),
+  ]);
   const [cause] = advised.diagnosis.causes;
   return {
     ...report,
@@ -253,7 +252,8 @@ function trialsOf(setup: Setup, brief: Screen): Trials {
         },
       }),
     runs: () => budget.runs - unchangedRuns + (safety?.runs() ?? 0),
-    spent: () => Math.max(budget.spent / work, bench.wholeRuns / runs),
+    // An excerpt saves time, and is no reason to try less likely changes.
+    spent: () => Math.max((budget.spent + bench.counts.skippedWork) / work, bench.counts.wholeRuns / runs),
     isStopped: () => runner.stopped,
   };
   return trials;

@@ -5,6 +5,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { ifMistake, type LoadedScenario } from '../../../scenario/source.js';
 import { isMovable, withShortened, withTimes } from '../../../scenario/timing.js';
+import { workOf } from '../../evaluate/budget.js';
 import { createEvaluator, type Evaluator } from '../../evaluate/evaluator.js';
 import { addsRuns } from '../../evaluate/stopping.js';
 import { theoryOf } from '../../predict/theory.js';
@@ -45,10 +46,14 @@ export interface Bench {
   ): Promise<Decision | undefined>;
   /** Makes the pilot runs of that verdict on an idle core, if there is one. No result depends on this. */
   prepare(changes: readonly Setting[]): Promise<unknown>;
-  /** The number of observed runs of changed scenarios so far. */
-  readonly runs: number;
-  /** The same, with a run that was stopped early as a part of one. */
-  readonly wholeRuns: number;
+  readonly counts: {
+    /** The number of observed runs of changed scenarios so far. */
+    readonly runs: number;
+    /** The same, with a run that was stopped early as a part of one. */
+    readonly wholeRuns: number;
+    /** The work that excerpts have left out of these runs. */
+    readonly skippedWork: number;
+  };
 }
 
 /** A change can multiply the work of a run, as a very short heartbeat does. Such a run is stopped, and counts as failed. */
@@ -74,8 +79,7 @@ export function createBench(
   shown?: Scenario,
 ): Bench {
   const load = loaderOf({ source, settings }, shown);
-  let runs = 0;
-  let wholeRuns = 0;
+  const counts = { runs: 0, wholeRuns: 0, skippedWork: 0 };
   let eventsMax = Infinity;
   const pointOf = (changes: readonly Setting[], index: number, isLimited: boolean) => {
     const { scenario, models, modelFiles } = load(changes)!;
@@ -89,7 +93,7 @@ export function createBench(
   const warmed = withCommonWarmUp(() => pointOf([], 0, false), runner);
   const line = runner.progress({ label: `${source.file}: ${label}`, runs: undefined });
   const progress: Progress = {
-    update: (_, before, clocks) => line.update(runs, before, clocks),
+    update: (_, before, clocks) => line.update(counts.runs, before, clocks),
     end: line.end,
   };
   const observe: Bench['observe'] = async (variants, seeds, { wanted, stopsIfHopeless, excerpt } = {}) => {
@@ -110,12 +114,7 @@ export function createBench(
     };
     for await (const { variant, collector, isComplete } of runVariants(plan, runner)) {
       const isChanged = variants[variant.index]!.length > 0;
-      runs += Number(isChanged);
-      if (isChanged)
-        wholeRuns += Math.min(
-          1,
-          (collector.evaluator.runs.at(-1)?.endedAt ?? Infinity) / variant.scenario.duration,
-        );
+      if (isChanged) count(counts, points[variant.index]!.scenario, collector);
       if (!isComplete || collector.evaluator.runs.length === 0) continue;
       const observation = observationOf(variant.scenario, collector.evaluator);
       observations[variant.index] = observation;
@@ -144,13 +143,21 @@ export function createBench(
         )
         .catch(ifMistake(undefined));
     },
-    get wholeRuns() {
-      return wholeRuns;
-    },
-    get runs() {
-      return runs;
-    },
+    counts,
   };
+}
+
+/** Counts the latest run of a variant of `whole`. */
+function count(
+  counts: Record<keyof Bench['counts'], number>,
+  whole: Scenario,
+  { scenario, evaluator }: ReturnType<typeof collectorOf>,
+): void {
+  const { endedAt = Infinity, events = 0, stopped } = evaluator.runs.at(-1) ?? {};
+  const skipped = stopped ? faultAt(whole) - faultAt(scenario) : whole.duration - scenario.duration;
+  counts.runs += 1;
+  counts.wholeRuns += Math.min(1, (endedAt + skipped) / whole.duration);
+  counts.skippedWork += Math.round((workOf(scenario, { events }) * skipped) / Math.max(1, endedAt));
 }
 
 function loaderOf({ source, settings }: Editable, shown: Scenario | undefined): Bench['load'] {
@@ -193,12 +200,13 @@ function withCommonWarmUp(base: () => Point, runner: Runner) {
   };
 }
 
+const faultAt = ({ faults }: Scenario) => faults.find(isMovable)?.at ?? 0;
+
 /** Gives a variant the times of `shown`, and the expectations that apply then. */
 function atTimesOf(shown: Scenario | undefined, variant: LoadedScenario, isChanged: boolean): LoadedScenario {
   if (shown?.timing === undefined) return variant;
   const scenario = withShortened(variant.scenario, shown.timing.shortened);
   const { warmUp, warmUpBy, duration, timing } = shown;
-  const faultAt = ({ faults }: Scenario) => faults.find(isMovable)?.at ?? 0;
   const times = {
     ...(warmUpBy.kind === 'time' && { warmUp }),
     duration,

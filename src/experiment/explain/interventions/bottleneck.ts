@@ -58,7 +58,7 @@ export async function confirmBottleneck(
     const label = best.moves.map(({ candidate, step }) => candidate.steps[step]!.label).join(', and ');
     return {
       bottleneck: best.moves.map(({ candidate }) => candidate.factor),
-      relief: { label, ...(metric && { metric }), runs: bench.runs },
+      relief: { label, ...(metric && { metric }), runs: bench.counts.runs },
     };
   }
   return undefined;

@@ -23,8 +23,10 @@ export type Excerpt = (variant: Scenario) => Scenario;
 
 /** The largest share of bad operations that a scaled bound allows. */
 const ALLOWED_MAX = 0.5;
+/** The longest excerpt, as a share of the whole run. */
+const LENGTH_MAX = 2 / 3;
 
-/** There is no excerpt unless faults alone disturb the system, all bounds keep their meaning, and it saves half of a run. */
+/** There is no excerpt unless faults alone disturb the system, all bounds keep their meaning, and its runs are clearly shorter. */
 export function excerptOf(
   { warmUp, missedUntil }: Observation,
   { scenario, faulted, isOfSafety }: Clues,
@@ -42,7 +44,7 @@ export function excerptOf(
   // A change may prolong the aftermath.
   const length = roundUp(last + disturbed + shift - warmUp);
   const scaled = (each: Expectation) => within(length, each, timing?.outage ? length : duration - warmUp);
-  if (disturbed === 0 || 2 * (warmUp + length) > duration || !expect.every(scaled)) return undefined;
+  if (disturbed === 0 || warmUp + length > LENGTH_MAX * duration || !expect.every(scaled)) return undefined;
   const outage = timing?.outage && {
     from: timing.outage.from + shift,
     to: Math.min(warmUp + length, timing.outage.to + shift),

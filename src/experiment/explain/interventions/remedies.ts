@@ -86,8 +86,8 @@ const LIKELY = 0.15;
  * so until a remedy costs nothing, the race is longer and includes unlikely changes.
  */
 const RACE = {
-  withFree: { share: 0.1, priorityMin: LIKELY },
-  withoutFree: { share: 0.4, priorityMin: 0.01 },
+  withFree: { share: 0.1, priorityMin: LIKELY, size: BATCH_SIZE },
+  withoutFree: { share: 0.4, priorityMin: 0.01, size: 2 * BATCH_SIZE },
 };
 
 /** Learns of remedies while the search goes on. */
@@ -255,8 +255,9 @@ async function nextPassing(
   const race = () => RACE[hasFree() ? 'withFree' : 'withoutFree'];
   for (const began = trials.spent(); passed.length > 0 && trials.spent() - began < race().share;) {
     const isRace = passed.some(isConvincing);
-    const hasFreeLeft = await advance({ priorityMin: race().priorityMin, isRace, isWanted: isFree });
-    const hasOthersLeft = await advance({ priorityMin: isRace ? LIKELY : 0, isRace, size: BATCH_SIZE / 2 });
+    const { priorityMin, size } = race();
+    const hasFreeLeft = await advance({ priorityMin, isRace, size, isWanted: isFree });
+    const hasOthersLeft = await advance({ priorityMin: isRace ? LIKELY : 0, isRace, size: size / 2 });
     if (!hasFreeLeft && !hasOthersLeft) break;
   }
   return [...new Set(passed.some(isConvincing) ? passed.filter(isConvincing) : passed)];

@@ -71,7 +71,7 @@ export async function sensitivityOfRun(
       `The budget of work was spent before the search could reduce ${open.map(({ factor }) => factor.subject).join(', ')}`,
   ].filter((note) => note !== false);
   const bound = subject && { bound: subject.bound };
-  return { metric: { name, unit, better }, ...bound, gains, savings, runs: bench.runs, notes };
+  return { metric: { name, unit, better }, ...bound, gains, savings, runs: bench.counts.runs, notes };
 }
 
 /** The failed or else the tightest bound. Rates and counts come last, because they are often near their bounds by design. */
