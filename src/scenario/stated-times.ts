@@ -20,6 +20,8 @@ export interface Timing {
   readonly isContinued: boolean;
   /** The factor for the budget of work. */
   readonly effort: number;
+  /** Set for a value of a search, which steps outward if runs near saturation are too short for a verdict. */
+  readonly isSearched?: true;
   /** Set if the warm-up contains the file's own measured period, because this run continues it. */
   readonly isLater?: true;
   /** Set if the periods at these paths have been shortened to `period`, so that a run reaches their work. */

@@ -84,8 +84,8 @@ function entryFor(entries: Entry[], { scenario, models }: Point): Entry {
   return entry;
 }
 
-/** Whether a verdict looks beyond the measured period changes no run, and an earlier run changes only those that keep its cells. */
-const sharedTiming = ({ isContinued, earlier, ...rest }: Timing) =>
+/** Whether a verdict looks beyond the measured period, or serves a search, changes no run, and an earlier run changes only those that keep its cells. */
+const sharedTiming = ({ isContinued, isSearched, earlier, ...rest }: Timing) =>
   Object.entries(rest)
     .filter(([, value]) => value !== undefined)
     .sort(([a], [b]) => (a < b ? -1 : 1));

@@ -199,12 +199,13 @@ function sampleLength(trial: Trial, most: Duration): Duration {
     faults.every(isPermanent) &&
     !mayResize(scenario);
   const ofFloor = isPooled ? 1 / shareOfFloor(rate, costOf(trial) / duration) / FLOOR.seeds : 0;
+  const work = scenario.timing!.isSearched ? FLOOR.work / 2 : FLOOR.work;
   return Math.min(
     most,
     Math.max(
       least,
       ofFloor,
-      Math.min(evaluator.steadiness.spans(FLOOR.seeds).steady, durationFor(FLOOR.work, trial)),
+      Math.min(evaluator.steadiness.spans(FLOOR.seeds).steady, durationFor(work, trial)),
     ),
   );
 }
@@ -268,8 +269,11 @@ function* periodOfChanges(stated: Scenario, models: Models): Procedure<Scenario>
     const within = 'within' in each && Number.isFinite(each.within) ? each.within! : 0;
     return [within, keyword?.calmAtEnd?.(data!, USUAL_DURATION) ?? 0];
   });
+  // A fault without a time has a system that was settled, and nothing else to wait for.
+  const usual =
+    usualLength(stated) /
+    (stated.timing!.open.includes('at') && startOfChanges({ ...stated, faults: [] }) === undefined ? 2 : 1);
   // The first guess is that the recovery takes as long as the disturbance.
-  const usual = usualLength(stated);
   const wait = Math.max(usual + Math.max(0, ...waits), Math.min(usual, disturbedFor(stated)) + window);
   const pilot = yield* runPilot(until(roundUp(last + wait)), models, recovered, until);
   if (!isComplete(pilot)) return pilot.scenario;

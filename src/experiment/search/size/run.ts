@@ -111,9 +111,7 @@ export async function runSizing(
     seeds,
     confidence,
     scenarioAt: (number) =>
-      withVariedFaultsPinned(source.loadAgain([...fixed, ...axis.settingsAt(number)]).scenario, [
-        parameter.path,
-      ]),
+      searched(source.loadAgain([...fixed, ...axis.settingsAt(number)]).scenario, parameter.path),
     ...valueRuns,
     saturationOf: (value) => estimated ?? saturationOf(parameter, value.evaluation.trial.scenario, value),
     loadsOf: (at) => theoryOf(at, base.models, []).loads,
@@ -160,6 +158,11 @@ export async function runSizing(
   };
   return { result, undecided, interrupted, tried, measured, chosen };
 }
+
+const searched = (scenario: Scenario, path: string): Scenario => ({
+  ...withVariedFaultsPinned(scenario, [path]),
+  ...(scenario.timing && { timing: { ...scenario.timing, isSearched: true } }),
+});
 
 /** Amounts of CPU and memory are set in round numbers, so a finer answer would be of no use. */
 const precisionOf = ({ parameter: { unit } }: Axis): number =>
