@@ -269,19 +269,34 @@ function* periodOfChanges(stated: Scenario, models: Models): Procedure<Scenario>
     const within = 'within' in each && Number.isFinite(each.within) ? each.within! : 0;
     return [within, keyword?.calmAtEnd?.(data!, USUAL_DURATION) ?? 0];
   });
-  // A fault without a time has a system that was settled, and nothing else to wait for.
-  const usual =
-    usualLength(stated) /
-    (stated.timing!.open.includes('at') && startOfChanges({ ...stated, faults: [] }) === undefined ? 2 : 1);
   // The first guess is that the recovery takes as long as the disturbance.
+  const usual = usualLength(stated);
   const wait = Math.max(usual + Math.max(0, ...waits), Math.min(usual, disturbedFor(stated)) + window);
-  const pilot = yield* runPilot(until(roundUp(last + wait)), models, recovered, until);
+  const mayBeBrief = stated.timing!.open.includes('at') && Math.max(window, ...waits) === 0;
+  const after = (time: Duration) => until(roundUp(last + Math.ceil(time)));
+  const guess = mayBeBrief ? yield* briefIfQuick(after, wait, models) : after(wait);
+  const pilot = yield* runPilot(guess, models, recovered, until);
   if (!isComplete(pilot)) return pilot.scenario;
   const { duration } = pilot.scenario;
   const { recoveredAt = last } = pilot.evaluator.runs[0]!;
   const lacksWindow = recoveredAt < duration && recoveredAt + window > duration;
   const period = lacksWindow ? until(roundUp(recoveredAt + window)) : pilot.scenario;
   return continuing(pilot, withOutage(period, pilot, recoveredAt));
+}
+
+/** Halves the wait after a fault if the system and its bounds are back to normal in half of that time. */
+function* briefIfQuick(
+  after: (time: Duration) => Scenario,
+  wait: Duration,
+  models: Models,
+): Procedure<Scenario> {
+  const brief = after(wait / 2);
+  const trial = yield* trialOf(brief, models, [brief.seed]);
+  if (!isComplete(trial)) return brief;
+  const { recoveredAt = 0, restoredAt = 0 } = trial.evaluator.runs[0]!;
+  return Math.max(recoveredAt, restoredAt) <= after(wait / 4).duration
+    ? brief
+    : continuing(trial, after(wait));
 }
 
 /** A fault without an end and without a visible transient applies to the rest of the run. */
