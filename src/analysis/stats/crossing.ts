@@ -242,6 +242,8 @@ const AIM = 0.8;
 const LEEWAY = { pass: 1.25, fail: 1.5 };
 /** The noise of a few runs is itself uncertain. Ends come closer than the precision only if it is smaller by this factor. */
 const BLUR_FACTOR = 4;
+/** A value right at the clearance is decided only half of the time, and each attempt at the safe end costs a whole sample. */
+const CLEARANCE_MARGIN = { pass: 1.3, fail: 1 };
 /** A value with this many runs is given up only if even the most runs would not decide it. */
 const RUNS_INVESTED = 10;
 
@@ -265,7 +267,7 @@ function endOf(side: Side, view: View, fit: Fit): number | undefined {
   const open = nearer.findLast(({ isFinal }) => isFinal);
   const start = open?.distance ?? 0;
   const { most } = fit.clearance(side);
-  const needed = most < Infinity ? most : precision;
+  const needed = most < Infinity ? CLEARANCE_MARGIN[side] * most : precision;
   const blur = view.probes.some(({ noise }) => noise)
     ? fit.clearance('pass').usual + fit.clearance('fail').usual
     : Infinity;
