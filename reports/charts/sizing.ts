@@ -1,5 +1,6 @@
 /** Draws the chart of `foretell size`: the SLO's metric at every tested value, with the bound and the chosen value. */
 
+import { formatRatio } from '../../src/analysis/format.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import { isCloseCall, isOfSafety } from '../../src/analysis/results/reason-kinds.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
@@ -59,7 +60,7 @@ export function bottleneckFindings({ bottleneck, relief, parameter, metric = '' 
   if (bottleneck === undefined || relief === undefined) return [];
   const label = isBottleneck(bottleneck) ? 'Bottleneck' : 'Cause';
   const effect = (relief.metric && metricChangeText(relief.metric, [metric])) || 'the failure disappears';
-  const evidence = `At ${parameter.label} = ${relief.at}, ${effect} in reruns that ${relief.label}`;
+  const evidence = `In reruns at ${parameter.label} = ${relief.at} that ${relief.label}, ${effect}`;
   return [{ label, text: `${label}: ${causeText(bottleneck)}. ${evidence}` }];
 }
 
@@ -164,9 +165,13 @@ export function sizingFinding(result: Search): string {
     ? `at ${costly.text}, which meets the other bounds, ${stepText(costly)}`
     : unsafe && stepText(unsafe);
   const [nearest] = steps.filter(({ value }) => value !== null).sort((a, b) => gap(a) - gap(b));
+  const fewest = greatest(steps, ({ failed = 0 }) => -failed);
+  const ofFailures = fewest?.failed
+    ? `; even at ${setting(parameter, fewest.number)}, ${formatRatio(fewest.failed)} of the operations fail`
+    : '';
   const near =
     nearest === undefined
-      ? ''
+      ? ofFailures
       : `; the closest result is ${briefValue(nearest, unit)} at ${setting(parameter, nearest.number)}`;
   const none = result.interrupted
     ? stoppedText(counted(steps.length, 'value'), result)

@@ -265,14 +265,16 @@ function headroomText({ run, limit, missing }: DesignResult): string {
 
 function fragilityOf({ limit }: DesignResult): Remark[] {
   const { trials = [], load = 0 } = limit?.stability ?? {};
-  return trials.some(({ outcome }) => outcome === 'unknown' || outcome === 'collapses')
-    ? [
-        remark(
-          'Recovery',
-          `At ${loadText(limit!, load)}, the design may not recover from a short disturbance`,
-        ),
-      ]
-    : [];
+  const worst =
+    trials.find(({ outcome }) => outcome === 'collapses') ??
+    trials.find(({ outcome }) => outcome === 'unknown');
+  if (worst === undefined) return [];
+  const after = `At ${loadText(limit!, load)} and after ${triggerText(worst)}`;
+  const seen =
+    worst.outcome === 'collapses'
+      ? 'the design stays down'
+      : `the test ends ${roughTime(worst.within_s)} later, before it shows a recovery`;
+  return [remark('Recovery', `${after}, ${seen}`)];
 }
 
 function bottleneckText({ limit }: DesignResult): string {

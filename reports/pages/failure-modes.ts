@@ -106,7 +106,7 @@ export function failureTable(modes: readonly FailureMode[], design: Design): Tab
       cellOf: (mode) =>
         isOutage(mode) ? formatShare(mode.errors.value!) : estimateCell({ ...mode.errors, unit: 'ratio' }),
     },
-    { head: left('Usual error', 1), cellOf: ({ error }) => error ?? NONE },
+    { head: left('Main error', 1), cellOf: ({ error }) => error ?? NONE },
     {
       head: right('p99 latency', 6, { brief: 'p99' }),
       cellOf: (mode) => (isOutage(mode) ? NONE : estimateCell({ ...mode.p99_ms, unit: 'ms' })),
@@ -151,7 +151,11 @@ export function failureTable(modes: readonly FailureMode[], design: Design): Tab
 /** The share of errors tells an outage from a lack of capacity. */
 function partText({ kind, of, node, errors }: FailureMode): string {
   const part = kind === 'zone lost' ? `zone ${of}` : kind === 'node lost' ? `${node} of ${of}` : of;
-  return errors.value ? `${part} (${trimZeros(formatNumber(100 * errors.value, 2))} % errors)` : part;
+  return errors.value
+    ? `${part} (${trimZeros(formatNumber(100 * errors.value, 2))} % errors)`
+    : errors.value === 0
+      ? `${part} (no errors)`
+      : part;
 }
 
 /** Names the single points of failure and the hard dependencies, and folds the other rows. */

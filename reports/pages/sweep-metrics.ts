@@ -117,6 +117,15 @@ const isUnmet = ({ points }: SweepResult, name: string): boolean =>
     expectations.some(({ metric, verdict }) => metric?.name === name && verdict !== 'pass'),
   );
 
+/** Whether a bound on the share of successes or of errors does not pass at some point. */
+const missesShare = ({ points }: SweepResult): boolean =>
+  points.some(({ expectations }) =>
+    expectations.some(
+      ({ metric, verdict }) =>
+        verdict !== 'pass' && ['availability', 'errors'].includes(metric?.row.metric ?? ''),
+    ),
+  );
+
 /** The other metrics with a bound that have no standard column, because they are per-run maxima or costs. */
 const otherObjectives = ({ points }: SweepResult, main: string): readonly PointMetric[] =>
   (points[0]?.expectations ?? []).flatMap(({ metric }) =>
@@ -139,7 +148,7 @@ function standardMetrics(result: SweepResult): PointMetrics {
     fullTitle: hasSeveral ? `${name}(${populationName({ of, keyClass: subject?.keyClass })})` : undefined,
   });
   const succeeded = {
-    ...metricOf('success', 5, { metric: 'availability', of: client, operation }),
+    ...metricOf('success', missesShare(result) ? 9.2 : 5, { metric: 'availability', of: client, operation }),
     ...titled('availability'),
   };
   const hasRow = ({ rowOf }: PointMetric) =>

@@ -114,7 +114,7 @@ test.each([
   // The latency is below 10 ms from this value on.
   expect(answer?.number).toBe(Math.ceil(20 / Math.exp(10 / best - 1)));
   expect(notes).toEqual([
-    expect.stringMatching(/fails mean\(app\) < 10ms.* best value tested is (19|20|21) servers/),
+    expect.stringMatching(/fails mean\(app\) < 10ms.* (19|20|21) servers has the largest margin/),
   ]);
 });
 

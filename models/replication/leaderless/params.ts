@@ -126,7 +126,10 @@ export const params = withChanges(definitions, {
       givesUp: 'some durability; reads stay consistent only if r + w still exceeds the number of replicas',
     }),
   ],
-  sendTo: [change.to('all', 'latency'), change.to('quorum', 'overload', { from: ['all'] })],
+  sendTo: [
+    change.to('all', 'latency', { givesUp: 'capacity, because every replica then serves every read' }),
+    change.to('quorum', 'overload', { from: ['all'] }),
+  ],
   conflicts: change.to('version-vector', 'safety'),
   context: change.to('quorum', 'safety'),
   readRepair: [

@@ -407,12 +407,16 @@ const changesIn = (moves: readonly Move[]): number => {
 const isOfPolicy = (moves: readonly Move[]): boolean =>
   moves.every(({ candidate }) => isFreePolicy(candidate));
 
+/** Hardware that helps only together with another change is no simpler than a setting that gives something up. */
+const tierOf = (moves: readonly Move[]): number =>
+  rankOf(moves) === RANK.hardware && changesIn(moves) > 1 ? RANK.givesUp : rankOf(moves);
+
 type Ranked = Pick<Tested, 'moves' | 'tightness'>;
 
 function simplerFirst(a: Ranked, b: Ranked, extraCost: number): number {
   const prefer = (isBetter: (each: Ranked) => boolean) => Number(isBetter(b)) - Number(isBetter(a));
   return (
-    rankOf(a.moves) - rankOf(b.moves) ||
+    tierOf(a.moves) - tierOf(b.moves) ||
     extraCost ||
     changesIn(a.moves) - changesIn(b.moves) ||
     prefer(({ moves }) => moves.every(({ candidate }) => !candidate.givesUp || addsCapacity(candidate))) ||

@@ -267,9 +267,11 @@ function notesOf(goal: Goal, tried: readonly TestedValue[], describe: Describe):
     const bound = failed.find(({ verdict }) => verdict === 'fail')?.text ?? 'although it should be safer';
     const next =
       best === undefined
-        ? ', so check the answer with a sweep'
-        : `. The best value tested is ${describe(best.number).text}, which has the largest margin`;
-    notes.push(`${meets} passes, but ${fails} fails ${bound}. The results are not monotonic${next}`);
+        ? ''
+        : `. Of the tested values, ${describe(best.number).text} has the largest margin`;
+    notes.push(
+      `${meets} passes, but ${fails} fails ${bound}. The results are not monotonic, so only a range of values passes${next}`,
+    );
   }
   return [...notes, ...lengthNote(tried, describe)];
 }
