@@ -93,7 +93,8 @@ export async function reportDesign(file: string, options: DesignOptions): Promis
       [capacity, modes] = [ofCapacity, ofModes];
       output.show(versionOf(ran, partsOf(capacity, modes)));
     };
-    if (!runner.stopped) await output.write(versionOf(ran, partsOf(unknown)));
+    const write = async () => runner.stopped || output.write(versionOf(ran, partsOf(capacity, modes)));
+    if (!runner.spare) await write();
     // The parts take turns, so that a hard search cannot use up a time limit before any failure mode has run.
     const onModes = (soFar: typeof modes) => update(capacity, soFar);
     const failed = ran.result.expectations.flatMap(({ text, verdict }) => (verdict === 'fail' ? text : []));
@@ -101,6 +102,8 @@ export async function reportDesign(file: string, options: DesignOptions): Promis
       loadOf(loaded.scenario) &&
         capacityOf(source, betweenFailures(options, loaded), runner, update).then(update),
       runFailureModes({ ...options, source, settings, failed }, runner, onModes).then(onModes),
+      // A spare core begins the first runs while this thread draws.
+      runner.spare && runner.pause?.().then(write),
     ]);
     return versionOf(ran, partsOf(capacity, modes));
   });
