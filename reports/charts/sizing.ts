@@ -22,6 +22,7 @@ import {
   quantity,
   short,
 } from './text.js';
+import { isFailure } from './unmeasured.js';
 
 export const sizing: Chart<Search> = {
   name: 'sizing',
@@ -166,9 +167,10 @@ export function sizingFinding(result: Search): string {
     : unsafe && stepText(unsafe);
   const [nearest] = steps.filter(({ value }) => value !== null).sort((a, b) => gap(a) - gap(b));
   const fewest = greatest(steps, ({ failed = 0 }) => -failed);
-  const ofFailures = fewest?.failed
-    ? `; even at ${setting(parameter, fewest.number)}, ${formatRatio(fewest.failed)} of the operations fail`
-    : '';
+  const ofFailures =
+    fewest?.failed && isFailure(fewest.missing)
+      ? `; even at ${setting(parameter, fewest.number)}, ${formatRatio(fewest.failed)} of the operations fail`
+      : '';
   const near =
     nearest === undefined
       ? ofFailures
