@@ -31,7 +31,7 @@ expect: [ lag(billing) < 4s ]`);
       ...screen,
       isOfProperty: false,
       confirm: async () => ({ effect }),
-      effectOf: () => effect,
+      effectOf: async () => effect,
       runs: () => 0,
       spent: () => 0,
       isStopped: () => false,

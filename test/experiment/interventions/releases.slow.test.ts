@@ -83,7 +83,7 @@ test('a larger change is confirmed if fresh seeds do as well without the smalles
       confirmed.push(setting!.value);
       return { effect, shortfall: confirmed.length === 1 ? 'needless' : undefined };
     },
-    effectOf: () => effect,
+    effectOf: async () => effect,
     runs: () => 0,
     spent: () => 0,
     isStopped: () => false,
