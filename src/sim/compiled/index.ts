@@ -4,7 +4,7 @@
  * docs/contributing/compiled-tier.md follows a request through it.
  */
 
-export { objectList, put, withField } from '../../kernel/collect.js';
+export { objectList, withField } from '../../kernel/collect.js';
 export { Waiting } from '../../kernel/waiting.js';
 export { isZero } from '../../language/distributions/index.js';
 export type { Response } from '../calls/outgoing.js';
