@@ -46,6 +46,14 @@ test('the budget of a search counts the time that an excerpt leaves out', async 
   expect(work / whole.base.observation.events).toBeCloseTo(1, 0.5);
 });
 
+test('an excerpt does not lower the limit on the events of a whole run', async () => {
+  const long = outage('availability(users) > 99% in every 5min').replace('610s', '4000s');
+  const { whole, brief } = await screensOf(long);
+  expect(brief).not.toBe(whole);
+  const [retried] = await whole.score([[{ path: 'clients.users.attempts', value: '8' }]]);
+  expect(retried!.observation.events).toBeGreaterThanOrEqual(whole.base.observation.events);
+});
+
 test('a pinned fault keeps its time', async () => {
   const { excerpt } = await screensOf(outage('error-rate(users) < 1%', 'crash: api/1, pinned: true'));
   expect(excerpt!.faults[0]!.at).toBe(200 * SECOND);

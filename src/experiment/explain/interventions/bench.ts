@@ -118,8 +118,7 @@ export function createBench(
       if (!isComplete || collector.evaluator.runs.length === 0) continue;
       const observation = observationOf(variant.scenario, collector.evaluator);
       observations[variant.index] = observation;
-      if (!isChanged && !stopsIfHopeless)
-        eventsMax = Math.ceil(EVENTS.factor * observation.events) + EVENTS.extra;
+      if (!isChanged && !excerpt) eventsMax = Math.ceil(EVENTS.factor * observation.events) + EVENTS.extra;
     }
     return observations;
   };
