@@ -1,17 +1,25 @@
 /** Wraps an ordinary job queue to add overload control: adaptive LIFO, CoDel, and shedding by priority. */
+import { objectList } from '../../../kernel/collect.js';
 import type { Kernel } from '../../../kernel/kernel.js';
 import type { Duration, Instant } from '../../../kernel/time.js';
 import type { Overload } from '../../../model/model.js';
-import { byPriority, byWork, Entries, reversed } from './entry.js';
+import { byPriority, Entries, reversed } from './entry.js';
 import { type Arriving, type Entry, type Job, type JobQueue, shed } from './job.js';
 
+/** A waiting job in the order of arrival. Its `work` is the instant at which it joined the queue. */
+interface Place extends Entry {
+  before: Place | undefined;
+  behind: Place | undefined;
+}
+
 export class ControlledQueue implements JobQueue {
-  /** The `work` of these entries is the instant at which the job joined the queue. */
-  private readonly entries = new Map<Job, Entry>();
-  private readonly oldest = new Entries(byWork);
-  private readonly newest = new Entries(reversed(byWork));
-  private readonly leastUrgent = new Entries(reversed(byPriority));
-  private readonly heaps = [this.oldest, this.newest, this.leastUrgent];
+  /** The places of the waiting jobs, by their slots. */
+  private places = objectList<Place | undefined>();
+  private size = 0;
+  private oldest: Place | undefined = undefined;
+  private newest: Place | undefined = undefined;
+  /** Only for shedding by priority. */
+  private leastUrgent: Entries | undefined = undefined;
   private codel: Codel | undefined;
   private order = 0;
 
@@ -24,28 +32,35 @@ export class ControlledQueue implements JobQueue {
   }
 
   push(job: Job): void {
-    const entry = { job, priority: job.priority, work: this.kernel.now, order: this.order++ };
-    this.entries.set(job, entry);
-    for (const heap of this.heaps) heap.push(entry);
+    const { priority, slot } = job;
+    const { newest: before, places } = this;
+    const place = { job, priority, work: this.kernel.now, order: this.order++, before, behind: undefined };
+    while (places.length < slot) places.push(undefined);
+    places[slot] = place;
+    if (before === undefined) this.oldest = place;
+    else before.behind = place;
+    this.newest = place;
+    this.size++;
+    this.leastUrgent?.push(place);
     this.waiting.push(job);
   }
 
   next(): Job | undefined {
     this.codel?.control(
       this.kernel.now,
-      () => (this.entries.size > 2 ? this.longestWait() : 0),
-      () => shed(this.oldest.peek()!.job!),
+      () => (this.size > 2 ? this.longestWait() : 0),
+      () => shed(this.oldest!.job!),
     );
-    if (this.entries.size === 0) return undefined;
+    if (this.size === 0) return undefined;
     const isLifo = this.longestWait() > (this.overload.lifoAfter ?? Infinity);
-    const job = isLifo ? this.newest.peek()!.job! : this.waiting.next()!;
+    const job = isLifo ? this.newest!.job! : this.waiting.next()!;
     if (isLifo) this.waiting.leave(job);
     this.forget(job);
     return job;
   }
 
   makeRoom(arriving: Arriving | undefined): boolean {
-    if (!this.overload.byPriority) return this.waiting.makeRoom?.(arriving) ?? false;
+    if (this.leastUrgent === undefined) return this.waiting.makeRoom?.(arriving) ?? false;
     const last = this.leastUrgent.peek();
     if (last === undefined || last.priority <= (arriving?.priority ?? 0)) return false;
     shed(last.job!);
@@ -59,7 +74,11 @@ export class ControlledQueue implements JobQueue {
 
   clear(): void {
     const { codel } = this.overload;
-    for (const each of [this.waiting, this.entries, ...this.heaps]) each.clear();
+    this.waiting.clear();
+    this.places = objectList();
+    this.size = 0;
+    this.oldest = this.newest = undefined;
+    this.leastUrgent = this.overload.byPriority ? new Entries(reversed(byPriority)) : undefined;
     this.codel = codel && new Codel(codel.target, codel.interval);
   }
 
@@ -68,13 +87,19 @@ export class ControlledQueue implements JobQueue {
   }
 
   private longestWait(): number {
-    return this.kernel.now - this.oldest.peek()!.work;
+    return this.kernel.now - this.oldest!.work;
   }
 
   private forget(job: Job): void {
-    this.entries.get(job)!.job = undefined;
-    this.entries.delete(job);
-    for (const heap of this.heaps) heap.died();
+    const place = this.places[job.slot]!;
+    const { before, behind } = place;
+    if (before === undefined) this.oldest = behind;
+    else before.behind = behind;
+    if (behind === undefined) this.newest = before;
+    else behind.before = before;
+    place.job = place.before = place.behind = this.places[job.slot] = undefined;
+    this.size--;
+    this.leastUrgent?.died();
   }
 }
 
