@@ -11,6 +11,7 @@ import { budgetOf, SEEDS, withBudget } from './evaluate/budget.js';
 import { type PrecisionTracker, trackPrecision } from './evaluate/precision.js';
 import { isOpenEnded, precisionNote, type SeedOptions, seedsRequested } from './evaluate/until-ci.js';
 import { createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
+import { prepareCause } from './explain/cause.js';
 import type { Failing } from './explain/interventions/advise.js';
 import { END_SEEDS_MAX, inputEffects } from './explain/uncertainty/effects.js';
 import { measuredInputs } from './explain/uncertainty/inputs.js';
@@ -329,11 +330,13 @@ async function runSeeds(
 }
 
 function collectRuns(
-  { name: file, scenario, models, modelFiles }: Point,
+  point: Point,
   seeds: readonly string[],
   { settings = [], follow, ...request }: ScenarioRequest,
-  { options: common, version }: Runner,
+  runner: Runner,
 ): Runs {
+  const { name: file, scenario, models, modelFiles } = point;
+  const { options: common, version } = runner;
   const options = {
     ...common,
     file,
@@ -361,6 +364,7 @@ function collectRuns(
       experiment.add(outcome);
       if (outcome.kind === 'lost') return;
       request.onRun?.(experiment);
+      if (request.advice && experiment.done === 1) prepareCause(point, outcome.summary, runner);
       precision?.add(outcome.summary);
       if (outcome.summary.stopped === undefined && nominal.length < nominalMax) nominal.push(outcome.summary);
     },

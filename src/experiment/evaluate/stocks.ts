@@ -101,6 +101,10 @@ export function trackStocks(scenario: Scenario) {
   };
 }
 
+/** The number of windows until all stocks have settled, judged from this many windows at the start of the runs. */
+export const settlingWithin = (windows: number, stocks: readonly Stock[]): number =>
+  Math.max(0, ...stocks.map((each) => settlingOf({ ...each, levels: each.levels.slice(0, windows) })));
+
 /** Whether a stock has recovered from the disturbance between these windows, or is still on its way down. */
 function returnsToUsual(stock: Stock, from: number, to: number): boolean {
   const { levels, grain } = stock;

@@ -21,6 +21,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { withoutFaults } from '../../sim/faults/schedule.js';
 import { createEvaluator } from '../evaluate/evaluator.js';
 import { theoryOf } from '../predict/theory.js';
+import { runAhead } from '../run/ahead.js';
 import { disturbanceOf } from '../run/disturbance.js';
 import { withEarlier } from '../run/earlier.js';
 import type { Point } from '../run/job.js';
@@ -200,12 +201,7 @@ async function trialOf(
   { seed, runner, isOverloaded, ...original }: Setup,
   changes: Partial<Scenario>,
 ): Promise<Trial | undefined> {
-  const { expect } = original.scenario;
-  const scenario = {
-    ...withEarlier(original.scenario, undefined),
-    ...changes,
-    expect: changes.faults?.length === 0 ? expect.map(overWholeRun) : expect,
-  };
+  const scenario = changed(original.scenario, changes);
   const collect = () =>
     collectFinished(({ summary }): Trial => {
       const trial = {
@@ -217,6 +213,22 @@ async function trialOf(
     });
   const plan = { label: `${original.name}: testing a cause`, seeds: [seed], isPart: true, collect };
   return (await runVariant({ ...original, scenario }, plan, runner))?.values[0];
+}
+
+const changed = (scenario: Scenario, changes: Partial<Scenario>): Scenario => ({
+  ...withEarlier(scenario, undefined),
+  ...changes,
+  expect: changes.faults?.length === 0 ? scenario.expect.map(overWholeRun) : scenario.expect,
+});
+
+/** Lets a spare core begin the first trial for the cause of a large run that has failed. No result depends on this. */
+export function prepareCause(
+  { name, scenario, models, modelFiles }: Point,
+  { seed, evaluations }: RunSummary,
+  runner: Runner,
+): void {
+  if (scenario.faults.length > 0 && evaluations.some(({ verdict }) => verdict === 'fail'))
+    runAhead({ name, models, modelFiles }, [seed], runner)(changed(scenario, { faults: [] }));
 }
 
 /** Without faults, a bound that applies during them would check nothing, and so could never fail. */

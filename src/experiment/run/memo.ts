@@ -74,7 +74,7 @@ const reachesLimit = (outcome: Outcome, { scenario }: Point): boolean =>
 function entryFor(entries: Entry[], { scenario, models }: Point): Entry {
   // Keep a copy, because the original scenario keeps its preparation alive, which may be large.
   const timing = scenario.timing && sharedTiming(scenario.timing);
-  const content = [{ ...scenario, stopsIfHopeless: false, maxEvents: 0, timing }, models];
+  const content = [{ ...scenario, seed: '', stopsIfHopeless: false, maxEvents: 0, timing }, models];
   const index = entries.findLastIndex((each) => isSameData(each.content, content));
   const entry =
     index < 0

@@ -151,7 +151,7 @@ export async function runProcedure<T>(
  * Queues a run behind the current one, if the command has several threads at work. Its outcome waits in
  * the memo, so no result depends on this. An error is reported if the run turns out to be needed.
  */
-async function begin(job: Job, runner: Runner): Promise<void> {
+export async function begin(job: Job, runner: Runner): Promise<void> {
   if (!runner.spare) return;
   const executor = await runner.executor(1, true);
   if (executor.atOnce > 1)

@@ -59,7 +59,9 @@ interface SafetyChecks {
 /** A search tries new changes for as much of its budget as a sample in the general engine may use, but within these numbers of runs. */
 const SEARCH_RUNS = { runsMin: 28, runsMax: 120 };
 /** The runs of a large confirmation. Only a bound that needs a large sample, or a rare failure, gets more than `close`. */
-const CONFIRMATION_RUNS = { min: 3, usual: 6, close: 12, max: 24 };
+const CONFIRMATION_RUNS = { min: 4, usual: 6, close: 12, max: 24 };
+/** A confirmation has so many runs that the failure would have occurred this often. */
+const RECURRENCES = 3;
 
 /** Whether the design failed. A fault without effect, an exception or an empty check is a mistake in the scenario instead. */
 export function isRepairable({ verdict, reasons }: Pick<Result, 'verdict' | 'reasons'>): boolean {
@@ -288,6 +290,12 @@ function runsWanted(evaluator: Evaluator, hasLarger: boolean, setup: Setup): num
   if (length < min) return min;
   const results = evaluator.expectations();
   if (results.some(({ verdict }) => verdict === 'fail')) return length;
+  // A pass at the floor is the last check, so it needs only the usual interval.
+  if (
+    length >= Math.max(evaluator.floor, FLOOR.seeds, RECURRENCES * rarityOf(result)) &&
+    results.every(({ verdict }) => verdict === 'pass')
+  )
+    return length;
   const isOpen = results.some((each) => isClose(each) || each.reason?.kind === 'too short');
   // A larger size would need the seeds of the floor from the start, so this one gets them first.
   const isTooSmall = hasLarger && results.some((each) => isClose(each) && !wasOpen(each, result));
@@ -295,7 +303,7 @@ function runsWanted(evaluator: Evaluator, hasLarger: boolean, setup: Setup): num
     Math.max(isTooSmall ? FLOOR.seeds : isOpen ? close : max, affordableRuns(setup)),
     Math.max(usual, clues.scenario.runs ?? Infinity),
   );
-  return Math.max(Math.ceil(min * rarityOf(result)), Math.min(evaluator.wanted, most));
+  return Math.max(Math.ceil(RECURRENCES * rarityOf(result)), Math.min(evaluator.wanted, most));
 }
 
 /** Doubles the runs of the unchanged design until they show its failure. Failing runs are often the slowest. */
@@ -319,14 +327,20 @@ async function testFresh(
   changes: readonly Setting[],
   hasLarger: boolean,
   setup: Setup,
+  hasOwnTimes = showsAtAnyTimes(setup),
 ): Promise<(Objection & Pick<Effect, 'verdict'> & Record<'before' | 'after', Observation>) | undefined> {
   const { bench, clues, screen, result } = setup;
   const seeds = freshSeeds(Math.max(CONFIRMATION_RUNS.max, affordableRuns(setup)));
   const wanted = (evaluator: Evaluator) => runsWanted(evaluator, hasLarger, setup);
-  const [[after]] = await Promise.all([bench.observe([changes], seeds, { wanted }), bench.prepare(changes)]);
+  // The pilot run leaves a core idle, and often chooses the times of the failure again.
+  const [[after]] = await Promise.all([
+    bench.observe([changes], seeds, { wanted, hasOwnTimes }),
+    hasOwnTimes && bench.prepare(changes, seeds[1]!),
+  ]);
   if (after === undefined) return undefined;
   // The new seeds may be easier or harder, so they are also run without the change. Only a harm needs all of them.
   const mayHarm = losesTooMany(screen.base.observation, after, clues.isOfSafety);
+  if (mayHarm && hasOwnTimes) return testFresh(changes, hasLarger, setup, false);
   const known = mayHarm ? undefined : failureOnAnySeed(setup);
   const [before] = known
     ? [known]
@@ -359,6 +373,12 @@ function failureOnAnySeed({ clues, screen, result }: Setup): Observation | undef
     ? { ...screen.base.observation, expectations }
     : undefined;
 }
+
+/** Whether the failure needs neither particular seeds nor other times than a verdict chooses at first. */
+const showsAtAnyTimes = (setup: Setup): boolean =>
+  failureOnAnySeed(setup) !== undefined &&
+  setup.result.followUp === undefined &&
+  setup.clues.scenario.expect.length === setup.result.expectations.length;
 
 /** Why a change with this verdict is no remedy for the failure in `result`, if it is none. */
 function objectionTo(

@@ -15,7 +15,7 @@ import { seedsOf } from '../../run/simulate.js';
 import { needsPilots } from '../../run/warm-up.js';
 import { hasOpenTimes, hasOpenWarmUp } from '../../verdict/horizon.js';
 import { checking } from '../../verdict/trials.js';
-import { runProcedure, runVariant, runVariants, withChosenTimes } from '../../verdict/variants.js';
+import { begin, runProcedure, runVariant, runVariants, withChosenTimes } from '../../verdict/variants.js';
 import { type Decision, decide } from '../../verdict/verdict.js';
 import type { Editable } from './candidate.js';
 import type { Excerpt } from './excerpt.js';
@@ -27,6 +27,8 @@ interface Observing {
   /** Ends the runs of a variant as soon as one of them is hopeless. */
   readonly stopsIfHopeless?: Scenario['stopsIfHopeless'];
   readonly excerpt?: Excerpt | undefined;
+  /** Gives each variant the times of its own verdict, which can then use the same runs. */
+  readonly hasOwnTimes?: boolean;
 }
 
 export interface Bench {
@@ -44,8 +46,8 @@ export interface Bench {
     seeds: readonly string[],
     wanted?: (evaluator: Evaluator) => number,
   ): Promise<Decision | undefined>;
-  /** Makes the pilot runs of that verdict on an idle core, if there is one. No result depends on this. */
-  prepare(changes: readonly Setting[]): Promise<unknown>;
+  /** Begins a run of a variant on an idle core, if there is one. No result depends on this. */
+  prepare(changes: readonly Setting[], seed: string): unknown;
   readonly counts: {
     /** The number of observed runs of changed scenarios so far. */
     readonly runs: number;
@@ -86,23 +88,25 @@ export function createBench(
     const maxEvents = Math.min(scenario.maxEvents, isLimited ? eventsMax : Infinity);
     return { name: source.file, scenario: { ...scenario, maxEvents }, models, modelFiles, index };
   };
-  const statedWith = (changes: readonly Setting[]) => ({
-    ...source.loadAgain([...settings, ...changes]),
-    name: source.file,
-  });
+  // The pilot run of a verdict has the first of its seeds, so that it is a measured run too.
+  const statedWith = (changes: readonly Setting[], seed: string) => {
+    const stated = source.loadAgain([...settings, ...changes]);
+    return { ...stated, scenario: { ...stated.scenario, seed }, name: source.file };
+  };
   const warmed = withCommonWarmUp(() => pointOf([], 0, false), runner);
   const line = runner.progress({ label: `${source.file}: ${label}`, runs: undefined });
   const progress: Progress = {
     update: (_, before, clocks) => line.update(counts.runs, before, clocks),
     end: line.end,
   };
-  const observe: Bench['observe'] = async (variants, seeds, { wanted, stopsIfHopeless, excerpt } = {}) => {
+  const observe: Bench['observe'] = async (variants, seeds, options = {}) => {
+    const { wanted, stopsIfHopeless, excerpt, hasOwnTimes } = options;
     const observations = variants.map((): Observation | undefined => undefined);
     const collect = (point: Point) =>
       collectorOf(point, seeds.length, stopsIfHopeless ? untilStopped : wanted);
-    const points = await warmed(
-      variants.map((changes, i) => pointOf(changes, i, changes.length > 0 && !wanted)),
-    );
+    const points = hasOwnTimes
+      ? variants.map((changes, index) => ({ ...statedWith(changes, seeds[0]!), index }))
+      : await warmed(variants.map((changes, i) => pointOf(changes, i, changes.length > 0 && !wanted)));
     const plan = {
       variants: points.map((each) =>
         stoppingAt(stopsIfHopeless, excerpt ? { ...each, scenario: excerpt(each.scenario) } : each),
@@ -114,7 +118,7 @@ export function createBench(
     };
     for await (const { variant, collector, isComplete } of runVariants(plan, runner)) {
       const isChanged = variants[variant.index]!.length > 0;
-      if (isChanged) count(counts, points[variant.index]!.scenario, collector);
+      if (isChanged) count(counts, (excerpt ? points[variant.index]! : variant).scenario, collector);
       if (!isComplete || collector.evaluator.runs.length === 0) continue;
       const observation = observationOf(variant.scenario, collector.evaluator);
       observations[variant.index] = observation;
@@ -127,11 +131,9 @@ export function createBench(
     // Some mistakes in a variant show only when it runs. They must not cost the user the verdict.
     observe: (variants, ...rest) =>
       observe(variants, ...rest).catch(ifMistake(variants.map(() => undefined))),
-    prepare: async (changes) =>
-      runner.spare &&
-      withChosenTimes([statedWith(changes)], false, runner.budget?.host ?? runner).catch(() => {}),
+    prepare: (changes, seed) => begin({ point: pointOf(changes, 0, false), seed }, runner),
     decide(changes, seeds, wanted) {
-      const stated = statedWith(changes);
+      const stated = statedWith(changes, seeds[0]!);
       const collect = (point: Point) => collectorOf(point, seeds.length, wanted);
       const question = { ...stated, hasFixedRuns: !addsRuns(stated.scenario) };
       return runVariant(stated, { seeds, collect, isPart: true, progress }, runner)
@@ -155,7 +157,8 @@ function count(
   const { endedAt = Infinity, events = 0, stopped } = evaluator.runs.at(-1) ?? {};
   const skipped = stopped ? faultAt(whole) - faultAt(scenario) : whole.duration - scenario.duration;
   counts.runs += 1;
-  counts.wholeRuns += Math.min(1, (endedAt + skipped) / whole.duration);
+  // With so few digits, the sum is the same in any order.
+  counts.wholeRuns += Math.round(1024 * Math.min(1, (endedAt + skipped) / whole.duration)) / 1024;
   counts.skippedWork += Math.round((workOf(scenario, { events }) * skipped) / Math.max(1, endedAt));
 }
 

@@ -14,6 +14,7 @@ import { isMovable, withTimes } from '../../../scenario/timing.js';
 import { LEAD } from '../../evaluate/budget.js';
 import { changesOf, longestCycle, regularWork } from '../../run/course.js';
 import { canBeDiluted } from '../../run/disturbed-bounds.js';
+import { slowestWorkOf } from '../../run/milestones.js';
 import { limitsMisses } from '../../run/simulate/hopeless.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
@@ -28,7 +29,7 @@ const LENGTH_MAX = 2 / 3;
 
 /** There is no excerpt unless faults alone disturb the system, all bounds keep their meaning, and its runs are clearly shorter. */
 export function excerptOf(
-  { warmUp, missedUntil }: Observation,
+  { warmUp: wholeWarmUp, settledAt, missedUntil }: Observation,
   { scenario, faulted, isOfSafety }: Clues,
 ): Excerpt | undefined {
   const { faults, duration, expect, timing } = scenario;
@@ -36,14 +37,19 @@ export function excerptOf(
     changesOf({ ...scenario, faults: [] }).length + regularWork(scenario).length + longestCycle(scenario) ===
     0;
   const changes = changesOf(scenario);
-  if (!faulted || isOfSafety || !isCalm || timing?.recurring || !(changes[0]! >= warmUp)) return undefined;
+  if (!faulted || isOfSafety || !isCalm || timing?.recurring || !(changes[0]! >= wholeWarmUp))
+    return undefined;
   const last = Math.max(missedUntil, changes.at(-1)!);
   const disturbed = last - changes[0]!;
   const mayMove = faults.every((each) => each.at === 0 || isMovable(each));
+  // Variants may take longer to settle.
+  const needed = roundUp(Math.ceil(Math.max(2 * settledAt, slowestWorkOf(scenario), LEAD * wholeWarmUp)));
+  const warmUp = mayMove ? Math.min(wholeWarmUp, needed) : wholeWarmUp;
   const shift = mayMove ? Math.min(0, warmUp + roundUp(Math.ceil(LEAD * disturbed)) - changes[0]!) : 0;
   // A change may prolong the aftermath.
-  const length = roundUp(last + disturbed + shift - warmUp);
-  const scaled = (each: Expectation) => within(length, each, timing?.outage ? length : duration - warmUp);
+  const length = roundUp(Math.min(last + disturbed, duration) + shift - warmUp);
+  const scaled = (each: Expectation) =>
+    within(length, each, timing?.outage ? length : duration - wholeWarmUp);
   if (disturbed === 0 || warmUp + length > LENGTH_MAX * duration || !expect.every(scaled)) return undefined;
   const outage = timing?.outage && {
     from: timing.outage.from + shift,

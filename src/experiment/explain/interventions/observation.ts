@@ -3,7 +3,7 @@
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
 import { queueLengthsOf, utilisationOf, utilisationsOf } from '../../../analysis/metrics/resource.js';
-import { wholeWindows } from '../../../analysis/metrics/windows.js';
+import { wholeWindows, windowStep } from '../../../analysis/metrics/windows.js';
 import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { sumOf } from '../../../kernel/collect.js';
 import type { Instant } from '../../../kernel/time.js';
@@ -12,6 +12,8 @@ import type { Evaluator } from '../../evaluate/evaluator.js';
 import { type Goodput, goodputOf, totalOf } from '../../evaluate/goodput.js';
 import { type Outcome, outcomeOfPeriod } from '../../evaluate/reasons.js';
 import { costRows } from '../../evaluate/statistics/costs.js';
+import { settlingWithin } from '../../evaluate/stocks.js';
+import { changesOf } from '../../run/course.js';
 import { relevantResources } from '../../run/key-classes.js';
 import { fingerprintOf } from '../../run/summary.js';
 import type { Candidate } from './candidate.js';
@@ -33,7 +35,9 @@ export interface Observation extends Outcome {
   /** The share that failed or missed a latency bound. It still changes when a percentile does not. */
   readonly missed: number;
   readonly warmUp: Instant;
-  /** The time by which nearly all of these misses have occurred. */
+  /** The time by which the system has settled after its start, judged from the time before the first fault or change of load. */
+  readonly settledAt: Instant;
+  /** The time by which nearly all misses have occurred. */
   readonly missedUntil: Instant;
   /** The largest share of its work that a resource has left in its queue. */
   readonly unfinished: number;
@@ -67,6 +71,7 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
   const shareWithout = (what: keyof Goodput) =>
     operations === 0 ? 0 : 1 - totalOf(windows, what) / operations;
   const queues = relevantResources(scenario, merged).flatMap((each) => queueLengthsOf(each, merged.step));
+  const step = windowStep(scenario.duration);
   const [cost] = costRows(scenario, runs);
   return {
     ...outcomeOfPeriod(scenario, evaluator, expectations),
@@ -87,6 +92,8 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
     disconnected: disconnectedIn(scenario, runs),
     missed: shareWithout('good'),
     warmUp: scenario.warmUp,
+    settledAt:
+      step * settlingWithin((changesOf(scenario)[0] ?? Infinity) / step, evaluator.steadiness.stocks.all()),
     missedUntil: windowsWithMisses(windows) * merged.step,
     unfinished: Math.max(
       0,
@@ -104,6 +111,7 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
   };
 }
 
+/** Stray misses occur at any time, so the last few do not belong to a fault. */
 const NEARLY_ALL = 0.95;
 
 function windowsWithMisses(windows: readonly Goodput[]): number {

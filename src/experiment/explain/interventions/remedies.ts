@@ -28,7 +28,7 @@ import {
   type Search,
   settingsOf,
 } from './search.js';
-import { cheapest, smallest, withoutNeedless } from './shrink.js';
+import { cheapest, smallest, smallestOfBest, withoutNeedless } from './shrink.js';
 import { mayShortenPath, unloadedPath } from './unloaded.js';
 
 /** The experiments behind advice. Runs and hunts each have their own. */
@@ -220,12 +220,15 @@ async function testPassing(
   while (!tested.some((each) => isRemedy(each) || failsOnlyHunt(each))) {
     const passed = await nextPassing(search, trials, hooks.passed);
     if (passed.length === 0) break;
-    for (const attempt of inOrderOfTesting(passed)) {
+    const sorted = inOrderOfTesting(passed);
+    // Hunts use all threads for one variant.
+    const shrunk = trials.isOfProperty ? [] : await smallestOfBest(sorted.slice(0, remediesMax), search);
+    for (const [i, attempt] of sorted.entries()) {
       const remedies = tested.filter(isRemedy);
       const allowed = remedies.length < 2 ? OVERDRAFT : 1;
       if (remedies.length === remediesMax || trials.spent() >= allowed) break;
       if (!remedies.some(({ moves }) => isWithin(moves, attempt.moves)))
-        tested.push(...(await test(attempt, search, trials)));
+        tested.push(...(await test(attempt, shrunk[i] ?? (await smallest(attempt, search)), trials)));
       hooks.tested(tested);
     }
   }
@@ -288,8 +291,7 @@ function inOrderOfTesting(passed: readonly Attempt[]): readonly Attempt[] {
 }
 
 /** Confirms the smallest size. One seed can make that too small, so larger sizes are tested if it does not pass. */
-async function test(generous: Attempt, search: Search, trials: Trials): Promise<Tested[]> {
-  const shrunk = await smallest(generous, search);
+async function test(generous: Attempt, shrunk: Attempt, trials: Trials): Promise<Tested[]> {
   const least = trials.isOfProperty ? withMargin(shrunk.moves, trials) : shrunk.moves;
   // If the generous size passes just as narrowly, a larger one would only get another chance with luckier seeds.
   const factors = isClear(shrunk) || shrunk === generous ? [1.3, 3] : [];

@@ -55,16 +55,27 @@ export async function shortened(whole: Screen, bench: Bench, clues: Clues): Prom
   return isShown ? screenAgainst(brief, failure.seeds, bench, clues, excerpt) : whole;
 }
 
+/** The bad operations of a failure. Its bounds may count only some of them, such as those outside faults. */
+function missesIn({ missed, operations, expectations }: Observation, { scenario, failed }: Clues): number {
+  const counted = failed.map((i) => {
+    const { metric, checked } = expectations[i]!;
+    if (scenario.expect[i]!.kind !== 'bound' || metric?.unit !== 'ratio' || metric.value === null)
+      return Infinity;
+    return checked * (metric.better === 'lower' ? metric.value : 1 - metric.value);
+  });
+  return Math.min(missed * operations, Math.max(0, ...counted) || Infinity);
+}
+
 function screenAgainst(
   failure: Observation,
   seeds: readonly string[],
   bench: Bench,
-  { failed, isOfSafety }: Clues,
+  clues: Clues,
   excerpt?: Excerpt,
 ): Screen {
-  const score = scorerOf(failure, failed, isOfSafety);
+  const score = scorerOf(failure, clues.failed, clues.isOfSafety);
   const base = score(failure);
-  const misses = (LOSER.shareOfFailure * failure.missed * failure.operations) / seeds.length;
+  const misses = (LOSER.shareOfFailure * missesIn(failure, clues)) / seeds.length;
   const race = { excerpt, stopsIfHopeless: { factor: LOSER.factor * seeds.length, misses } };
   return {
     base,

@@ -51,6 +51,8 @@ export interface Search {
   advance(batch: Batch): Promise<readonly Attempt[] | undefined>;
   /** Returns `undefined` if the moves are invalid, or their runs do not finish. */
   attempt(moves: readonly Move[]): Promise<Attempt | undefined>;
+  /** Does work that tries different variants for each item. The order of `attempts` does not depend on which runs end first. */
+  sideBySide<T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<readonly R[]>;
 }
 
 const MOVES_MAX = 3;
@@ -131,6 +133,7 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
     screen,
     attempts,
     attempt,
+    sideBySide: (items, work) => sortingAdded(attempts, () => Promise.all(items.map(work))),
     async advance({ priorityMin, isRace, size = BATCH_SIZE, isWanted = () => true }) {
       const limits = known.size === 0 ? pressedLimits(starts[0]!, screen) : [];
       const batch =
@@ -167,6 +170,13 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
       return found.filter((each) => each !== undefined);
     },
   };
+}
+
+async function sortingAdded<T>(attempts: Attempt[], work: () => Promise<T>): Promise<T> {
+  const { length } = attempts;
+  const done = await work();
+  attempts.push(...attempts.splice(length).sort((a, b) => (keyOf(a.moves) < keyOf(b.moves) ? -1 : 1)));
+  return done;
 }
 
 const overlap = (a: string, b: string): boolean => `${a}.`.startsWith(`${b}.`) || `${b}.`.startsWith(`${a}.`);

@@ -5,7 +5,16 @@
 
 import { findBoundary, ordinalRange, type Tested } from '../../evaluate/boundary.js';
 import { compareCosts, type Score } from './score.js';
-import { type Attempt, canJoin, extended, type Move, pressureIn, relieves, type Search } from './search.js';
+import {
+  type Attempt,
+  canJoin,
+  extended,
+  isApart,
+  type Move,
+  pressureIn,
+  relieves,
+  type Search,
+} from './search.js';
 
 /** Above this utilisation, a queue can meet a bound for the length of a run and miss it later. */
 const UTILISATION_MAX = 0.9;
@@ -95,6 +104,15 @@ export async function smallest(
     );
   }
   return best;
+}
+
+/** Shrinking runs one variant at a time, so the first two are shrunk side by side if they have no change in common. */
+export function smallestOfBest(
+  [first, second]: readonly Attempt[],
+  search: Search,
+): Promise<readonly Attempt[]> {
+  const isPair = second?.moves.every(({ candidate }) => isApart(first!.moves, candidate));
+  return search.sideBySide(isPair ? [first!, second!] : [], (each) => smallest(each, search));
 }
 
 const isSameMove = (a: Move, b: Move): boolean => a.candidate === b.candidate && a.step === b.step;
