@@ -83,6 +83,8 @@ export function createBench(
   const load = loaderOf({ source, settings }, shown);
   const counts = { runs: 0, wholeRuns: 0, skippedWork: 0 };
   let eventsMax = Infinity;
+  /** The events per ns of the unchanged design. */
+  let pace = 0;
   const pointOf = (changes: readonly Setting[], index: number, isLimited: boolean) => {
     const { scenario, models, modelFiles } = load(changes)!;
     const maxEvents = Math.min(scenario.maxEvents, isLimited ? eventsMax : Infinity);
@@ -118,11 +120,13 @@ export function createBench(
     };
     for await (const { variant, collector, isComplete } of runVariants(plan, runner)) {
       const isChanged = variants[variant.index]!.length > 0;
-      if (isChanged) count(counts, (excerpt ? points[variant.index]! : variant).scenario, collector);
+      if (isChanged) count(counts, (excerpt ? points[variant.index]! : variant).scenario, pace, collector);
       if (!isComplete || collector.evaluator.runs.length === 0) continue;
       const observation = observationOf(variant.scenario, collector.evaluator);
       observations[variant.index] = observation;
-      if (!isChanged && !excerpt) eventsMax = Math.ceil(EVENTS.factor * observation.events) + EVENTS.extra;
+      if (isChanged || excerpt) continue;
+      eventsMax = Math.ceil(EVENTS.factor * observation.events) + EVENTS.extra;
+      pace = observation.events / variant.scenario.duration;
     }
     return observations;
   };
@@ -152,14 +156,15 @@ export function createBench(
 function count(
   counts: Record<keyof Bench['counts'], number>,
   whole: Scenario,
+  pace: number,
   { scenario, evaluator }: ReturnType<typeof collectorOf>,
 ): void {
-  const { endedAt = Infinity, events = 0, stopped } = evaluator.runs.at(-1) ?? {};
+  const { endedAt = Infinity, stopped } = evaluator.runs.at(-1) ?? {};
   const skipped = stopped ? faultAt(whole) - faultAt(scenario) : whole.duration - scenario.duration;
   counts.runs += 1;
   // With so few digits, the sum is the same in any order.
   counts.wholeRuns += Math.round(1024 * Math.min(1, (endedAt + skipped) / whole.duration)) / 1024;
-  counts.skippedWork += Math.round((workOf(scenario, { events }) * skipped) / Math.max(1, endedAt));
+  counts.skippedWork += Math.round(workOf(scenario, { events: pace * skipped }));
 }
 
 function loaderOf({ source, settings }: Editable, shown: Scenario | undefined): Bench['load'] {
