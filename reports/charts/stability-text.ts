@@ -74,14 +74,14 @@ const clauseOf = ({ outcome, within_s, why }: TrialResult): string =>
 
 export const evidenceText = (trial: TrialResult): string => `After ${triggerText(trial)}, ${clauseOf(trial)}`;
 
-/** The evidence of the collapse, or else of an unknown outcome, or else the slowest recovery. */
+/** The evidence of the collapse, or else of an unknown outcome, or else the slowest recovery unless the headline states it. */
 export function recoveryText(result: LimitResult): string | undefined {
   const { trials = [] } = result.stability ?? {};
   const collapse = collapseOf(result);
   // The headline has named the trigger of a collapse.
   if (collapse !== undefined) return clauseOf(collapse);
-  const shown =
-    trials.find(({ outcome }) => outcome === 'unknown') ?? greatest(trials, ({ within_s }) => within_s);
+  const slowest = slowRecoveryText(trials) === '' ? greatest(trials, ({ within_s }) => within_s) : undefined;
+  const shown = trials.find(({ outcome }) => outcome === 'unknown') ?? slowest;
   return shown && evidenceText(shown);
 }
 

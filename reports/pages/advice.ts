@@ -31,12 +31,10 @@ export function causeRemarks({ diagnosis, cause }: Pick<Result, 'diagnosis' | 'c
   const [first, second] = diagnosis?.causes ?? [];
   const path = diagnosis?.unloaded ? [remark('Path', unloadedText(diagnosis.unloaded))] : [];
   if (first === undefined) return path;
-  const lead = !isBottleneck(first) && cause?.faults.length ? 'The weak point is ' : '';
+  // A fault that was confirmed has the label "Cause" already.
+  const label = isBottleneck(first) ? 'Bottleneck' : cause?.faults.length ? 'Weak point' : 'Cause';
   const given = second === undefined ? '' : `, together with ${causeText(second)}`;
-  return [
-    remark(isBottleneck(first) ? 'Bottleneck' : 'Cause', `${lead}${causeText(first)}${given}`),
-    ...path,
-  ];
+  return [remark(label, `${causeText(first)}${given}`), ...path];
 }
 
 function unloadedText({ expectation, among, mean_ms, largest }: NonNullable<Diagnosis['unloaded']>): string {

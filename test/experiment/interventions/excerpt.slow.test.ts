@@ -1,12 +1,17 @@
 /** A search on the excerpt of a failure. */
 import { expect, test } from 'vitest';
-import { createBench } from '../../../src/experiment/explain/interventions/bench.js';
+import { FLOOR } from '../../../src/experiment/evaluate/budget.js';
+import { createBench, freshSeeds } from '../../../src/experiment/explain/interventions/bench.js';
 import { excerptOf } from '../../../src/experiment/explain/interventions/excerpt.js';
 import type { Clues } from '../../../src/experiment/explain/interventions/priority.js';
 import { usedBy } from '../../../src/experiment/explain/interventions/score.js';
 import { screenOf, shortened } from '../../../src/experiment/explain/interventions/screen.js';
+import { createInProcess } from '../../../src/host/executors/in-process.js';
+import { openScenario } from '../../../src/host/files/scenario-file.js';
 import { SECOND } from '../../../src/kernel/time.js';
+import { earlierRun } from '../../../src/scenario/timing.js';
 import { advised, sourceOfText } from '../../support/advice.js';
+import { ROOT } from '../../support/repository.js';
 import { runnerOf } from '../../support/runner.js';
 
 /** One node in two is lost for 20 s, and its calls fail. That is 3.3 % of five minutes, and 1.7 % of the measured time. */
@@ -54,6 +59,15 @@ test('an excerpt does not lower the limit on the events of a whole run', async (
   expect(retried!.observation.events).toBeGreaterThanOrEqual(whole.base.observation.events);
 });
 
+test('an excerpt has a short warm-up, unless the work is slow', async () => {
+  const quick = outage('error-rate(users) < 1%').replace('warmUp: 10s', 'warmUp: 150s');
+  expect((await screensOf(quick)).excerpt!.warmUp).toBeLessThanOrEqual(20 * SECOND);
+  const slow = quick
+    .replace('wait 5ms', 'wait exponential(20s)')
+    .replace('balance:', 'timeout: 1h, balance:');
+  expect((await screensOf(slow.replace('610s', '2000s'))).excerpt!.warmUp).toBeGreaterThan(60 * SECOND);
+});
+
 test('a pinned fault keeps its time', async () => {
   const { excerpt } = await screensOf(outage('error-rate(users) < 1%', 'crash: api/1, pinned: true'));
   expect(excerpt!.faults[0]!.at).toBe(200 * SECOND);
@@ -93,4 +107,24 @@ test('the effect of a remedy is that at the times of the file', async () => {
   expect(verdict).toBe('pass');
   expect(metric!.name).toContain('300s');
   expect(metric!.before).toBeCloseTo(1 - 10 / 300, 1.7);
+});
+
+test('the confirmation of a remedy runs each fresh seed once, although the failure lasts longer than its runs', async () => {
+  const executor = createInProcess({});
+  const seeds: string[] = [];
+  const run: typeof executor.run = (job, ...rest) => {
+    const { scenario } = job.point;
+    const isChanged = scenario.nodes.at(-1)!.params.cores !== 4;
+    const isWhole = scenario.faults[0]?.at === 15 * SECOND;
+    if (isChanged && isWhole && earlierRun(scenario, job.seed) === undefined) seeds.push(job.seed);
+    return executor.run(job, ...rest);
+  };
+  const { result } = await advised(
+    openScenario(`${ROOT}scenarios/designs/web-stack.yaml`),
+    { 'clients.users.arrivals': 'daily(480/s, peak=3, at=20:00)' },
+    { remediesMax: 1 },
+    runnerOf({ ...executor, run }),
+  );
+  expect(result.advice).toMatchObject([{ set: { 'nodes.postgres.params.cores': '5' }, verdict: 'pass' }]);
+  expect(seeds).toEqual(freshSeeds(FLOOR.seeds));
 });

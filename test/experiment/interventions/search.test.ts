@@ -1,4 +1,5 @@
 /** The search for remedies, with a screen that simulates nothing. */
+import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { Candidate } from '../../../src/experiment/explain/interventions/candidate.js';
 import type { Score } from '../../../src/experiment/explain/interventions/score.js';
@@ -30,6 +31,29 @@ test('limits that are raised together may have different numbers of sizes', asyn
   );
   const [together] = (await search.advance({ priorityMin: 0 }))!;
   expect(settingsOf(together!.moves).map(({ value }) => value)).toEqual(['2', '4']);
+});
+
+test('attempts that are made side by side have the same order whichever ends first', async () => {
+  const limits = [limitOf('streams', [2]), limitOf('threads', [2])];
+  const base = {
+    distance: 1,
+    observation: { pressures: [], expectations: [], missed: 0 },
+  } as unknown as Score;
+  const orderIfSlow = async (slow: string) => {
+    const score = async ([changes]: readonly (readonly Setting[])[]) => {
+      if (changes![0]!.path === slow) await setImmediate();
+      return [base];
+    };
+    const search = createSearch(
+      limits,
+      { scenario: scenarioOf('nodes: { api: { model: service } }'), failed: [], isOfSafety: false },
+      { base, accepts: () => true, score },
+    );
+    await search.sideBySide(limits, (candidate) => search.attempt([{ candidate, step: 0 }]));
+    return search.attempts.map(({ moves }) => settingsOf(moves)[0]!.path);
+  };
+  expect(await orderIfSlow('streams')).toEqual(['streams', 'threads']);
+  expect(await orderIfSlow('threads')).toEqual(['streams', 'threads']);
 });
 
 test.each([

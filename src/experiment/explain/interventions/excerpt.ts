@@ -11,7 +11,7 @@ import { type Expectation, isMetric } from '../../../scenario/expectations/index
 import type { Windowed } from '../../../scenario/expectations/windowed.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { isMovable, withTimes } from '../../../scenario/timing.js';
-import { LEAD } from '../../evaluate/budget.js';
+import { GROWTH, LEAD } from '../../evaluate/budget.js';
 import { changesOf, longestCycle, regularWork } from '../../run/course.js';
 import { canBeDiluted } from '../../run/disturbed-bounds.js';
 import { slowestWorkOf } from '../../run/milestones.js';
@@ -43,7 +43,9 @@ export function excerptOf(
   const disturbed = last - changes[0]!;
   const mayMove = faults.every((each) => each.at === 0 || isMovable(each));
   // Variants may take longer to settle.
-  const needed = roundUp(Math.ceil(Math.max(2 * settledAt, slowestWorkOf(scenario), LEAD * wholeWarmUp)));
+  const needed = roundUp(
+    Math.ceil(Math.max(2 * settledAt, GROWTH * slowestWorkOf(scenario), LEAD * wholeWarmUp)),
+  );
   const warmUp = mayMove ? Math.min(wholeWarmUp, needed) : wholeWarmUp;
   const shift = mayMove ? Math.min(0, warmUp + roundUp(Math.ceil(LEAD * disturbed)) - changes[0]!) : 0;
   // A change may prolong the aftermath.
