@@ -51,7 +51,8 @@ function begin(state: State, slot: Slot, caller: Requester, ctx: Ctx): Operation
   const { owners, others } = preference(slot, ctx.members, ctx.params.replicas);
   const operation: Operation = {
     id: nextNumber(state, 0, ctx),
-    ...caller,
+    request: caller.request,
+    probedAfter: caller.probedAfter,
     slot,
     beganAt: ctx.monotonicClock(),
     owners: ownFirst(owners, ctx.self),

@@ -7,7 +7,7 @@
 import type { Instant, NodeId } from '../../../src/model/index.js';
 import { noteWritten } from '../../kit/engine/store.js';
 import { finishSync, noWrites } from '../../kit/group-commit.js';
-import { replicasOf } from './ring.js';
+import { preference, replicasOf } from './ring.js';
 import type { Ctx, Filing, Hint, Place, Receipt, Slot, State, Versions } from './types.js';
 import { merge, mergeAll, sameVersions } from './versions.js';
 
@@ -32,6 +32,7 @@ export function start(durable: unknown, ctx: Ctx): State {
     rule: ctx.params.conflicts,
     holdsAll: replicas === ctx.members.length,
     replicas,
+    members: ctx.members,
     time: reserved,
     reserved,
     entries: new Map(),
@@ -71,8 +72,9 @@ export function nextNumber(state: State, seen: number, ctx: Ctx): number {
 export function lookUp(state: State, slot: Slot): Versions {
   const own = state.entries.get(slot) ?? NOTHING;
   if (state.hints.size === 0) return own;
-  const kept = [...state.hints.values()].filter((hint) => hint.slot === slot);
-  return mergeAll(state.rule, [own, ...kept.map(({ versions }) => versions)]);
+  const { owners } = preference(slot, state.members, state.replicas);
+  const kept = owners.map((owner) => state.hints.get(placeKeyOf({ owner, slot }))?.versions ?? NOTHING);
+  return mergeAll(state.rule, [own, ...kept]);
 }
 
 /**

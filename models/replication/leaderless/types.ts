@@ -195,6 +195,7 @@ export interface State extends GroupCommit {
   readonly holdsAll: boolean;
   /** Number of replicas of a key. */
   readonly replicas: number;
+  readonly members: readonly NodeId[];
   /** A Lamport clock that numbers operations and versions. */
   time: number;
   /** The highest number that is reserved on disk. After a crash, numbering continues above it. */

@@ -208,7 +208,8 @@ function behindBacklog(
   const isCounted = growsWith(steadiness, expectation, found.value, scenario);
   if (found.qualifiers?.missing !== 'growing' && !hasOverdueWork && !isCounted) return found;
   const { verdict } = found;
-  const { observed } = hasOverdueWork ? bySeed[0]!.evaluation : found;
+  // A maximum that still grows has no value that most runs meet.
+  const { observed } = hasOverdueWork || boundedBy(expectation)!.isMaximum ? bySeed[0]!.evaluation : found;
   if (verdict === 'fail' || holds(boundedBy(expectation)!, Infinity)) return { ...found, test: undefined };
   const reason = { kind: 'backlog', backlog: growingBacklogOf(steadiness), observed } as const;
   // The interval is that of the value so far, which has not decided the bound.

@@ -66,7 +66,8 @@ export function createHedge(data: HedgeData): Hedge | undefined {
       const { length } = latencies;
       if (length < enough || (delay !== undefined && fresh < Math.floor(length * RENEW))) return;
       fresh = 0;
-      const ascending = latencies.toSorted((a, b) => a - b);
+      // A typed array sorts its numbers without calling a comparison.
+      const ascending = new Float64Array(latencies).sort();
       delay = ascending[Math.min(length, Math.ceil(quantile * length)) - 1];
     },
   };
