@@ -17,6 +17,7 @@ import { evidenceText, roughTime } from '../charts/stability-text.js';
 import { capital } from '../charts/text.js';
 import { notReachedText, timeText, whenText } from '../follow-up-text.js';
 import { reasonFact, warningTexts } from '../reason-text.js';
+import { adviceRemarks } from './advice.js';
 import { assumedInWords } from './assumed.js';
 import { assumptionBlocks } from './assumptions.js';
 import { costRemarks } from './cost.js';
@@ -187,7 +188,11 @@ function summaryPage(
     numbers:
       harmful.length === 0 ? undefined : { table: failureTable(harmful, design), noun: 'failure mode' },
     findings,
-    steps: [],
+    steps: isFinal
+      ? adviceRemarks(design.run)
+          .filter(({ isRemedy }) => isRemedy)
+          .slice(0, 1)
+      : [],
     basis: basisOf(design),
   };
   return resultPage(design.scenario, overview, drawn, {

@@ -149,6 +149,22 @@ test('the capacity curve goes from a light load to beyond the 20/s of two cores'
     expect(rows.find(({ of }) => of === 'api cores')!.value).toBeCloseTo(Math.min(1, number / 20), 1);
 });
 
+test('a design that just misses its SLO gets a point of the curve at the planned load, and a printed remedy', () => {
+  writeFileSync(
+    join(folder, 'full.yaml'),
+    `
+nodes: { api: { model: service, params: { cores: 1, operations: [ compute 10ms ] } } }
+clients: { users: { target: api, arrivals: constant(102/s) } }
+expect: [ "p99(users) < 100ms" ]`,
+  );
+  const advising = foretellIn(folder, { ...process.env, FORETELL_NO_ADVICE: undefined });
+  const { stdout } = advising('report', 'full.yaml', '--out', 'full');
+  expect(stdout).toContain('--set nodes.api.params.cores=2');
+  const { limit } = designResult.parse(JSON.parse(readFileSync(join(folder, 'full/result.json'), 'utf8')));
+  expect(limit!.answer!.number).toBeGreaterThan(96);
+  expect(limit!.curve!.map(({ number }) => number)).toContain(102);
+});
+
 test('size measures the cost on both sides of its answer, but only for a report', () => {
   const size = (...more: string[]) =>
     JSON.parse(

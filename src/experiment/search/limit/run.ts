@@ -100,7 +100,12 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Fo
   const settings = [...fixed, ...(chosen ? axis.settingsAt(chosen.number) : [])];
   const sustained = source.loadAgain(settings).scenario;
   if (chosen) result = withSustained(result, sized, scenario, sustained, ofLoad);
-  const measureCurve = curveAt(sizing, sized, ofLoad ? loadsAround(result) : valuesAround(axis, sized));
+  const measureCurve = curveAt(
+    sizing,
+    sized,
+    ofLoad ? loadsAround(result) : valuesAround(axis, sized),
+    result.load?.stated,
+  );
   const limited = {
     result,
     replays: new Map(),

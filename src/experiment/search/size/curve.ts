@@ -69,12 +69,13 @@ export function valuesAround({ range }: Axis, { chosen }: Sized): number[] {
 /** A value of the search takes the place of one that differs by less than this share. */
 const SAME_POINT = 0.06;
 
-/** Further values all have the same times, so that maxima can be compared. Invalid values are skipped. */
+/** Further values all have the same times, so that maxima can be compared. Invalid values are skipped. The `stated` one is never replaced. */
 export const curveAt =
   (
     { source, fixed, axis }: Sizing,
     { chosen, tried, measured, result }: Sized,
     values: readonly number[],
+    stated?: number,
   ): CurveMeasurement =>
   async (runner) => {
     // A constant system has long runs only near saturation.
@@ -92,7 +93,7 @@ export const curveAt =
     const points = values.map((value) => {
       const nearest = greatest(known.keys(), (each) => -Math.abs(each - value)) ?? value;
       const isSame = (each: number) => Math.abs(nearest - each) < SAME_POINT * each;
-      return isSame(value) && values.filter(isSame).length === 1 ? nearest : value;
+      return value !== stated && isSame(value) && values.filter(isSame).length === 1 ? nearest : value;
     });
     const variants = [...new Set(points)]
       .sort((a, b) => a - b)
