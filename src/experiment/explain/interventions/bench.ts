@@ -47,7 +47,7 @@ export interface Bench {
     wanted?: (evaluator: Evaluator) => number,
   ): Promise<Decision | undefined>;
   /** Begins a run of a variant on an idle core, if there is one. No result depends on this. */
-  prepare(changes: readonly Setting[], seed: string): unknown;
+  prepare(changes: readonly Setting[], seed: string): Promise<void>;
   readonly counts: {
     /** The number of observed runs of changed scenarios so far. */
     readonly runs: number;
