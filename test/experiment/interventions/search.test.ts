@@ -2,8 +2,14 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { Candidate } from '../../../src/experiment/explain/interventions/candidate.js';
+import { refutedLast } from '../../../src/experiment/explain/interventions/remedies.js';
 import type { Score } from '../../../src/experiment/explain/interventions/score.js';
-import { createSearch, extended, settingsOf } from '../../../src/experiment/explain/interventions/search.js';
+import {
+  createSearch,
+  extended,
+  type Move,
+  settingsOf,
+} from '../../../src/experiment/explain/interventions/search.js';
 import type { Setting } from '../../../src/scenario/settings.js';
 import { scenarioOf } from '../collapse/designs.js';
 
@@ -54,6 +60,21 @@ test('attempts that are made side by side have the same order whichever ends fir
   };
   expect(await orderIfSlow('streams')).toEqual(['streams', 'threads']);
   expect(await orderIfSlow('threads')).toEqual(['streams', 'threads']);
+});
+
+test('a variant that contains a refuted change is tested after the others', () => {
+  const [lucky, inert, other] = ['timeout', 'balance', 'breaker'].map((name) => ({
+    candidate: limitOf(name, [2]),
+    step: 0,
+  }));
+  const sorted = [[lucky!], [lucky!, inert!], [other!]].map((moves) => ({ moves }));
+  const orderIf = (shortfall: 'unconfirmed' | undefined) => {
+    const tested: { moves: Move[]; shortfall: typeof shortfall }[] = [];
+    for (const { moves } of refutedLast(sorted, tested)) tested.push({ moves, shortfall });
+    return tested.map(({ moves }) => sorted.findIndex((each) => each.moves === moves));
+  };
+  expect(orderIf('unconfirmed')).toEqual([0, 2, 1]);
+  expect(orderIf(undefined)).toEqual([0, 1, 2]);
 });
 
 test.each([

@@ -223,16 +223,39 @@ async function testPassing(
     const sorted = inOrderOfTesting(passed);
     // Hunts use all threads for one variant.
     const shrunk = trials.isOfProperty ? [] : await smallestOfBest(sorted.slice(0, remediesMax), search);
-    for (const [i, attempt] of sorted.entries()) {
+    for (const attempt of refutedLast(sorted, tested)) {
       const remedies = tested.filter(isRemedy);
       const allowed = remedies.length < 2 ? OVERDRAFT : 1;
       if (remedies.length === remediesMax || trials.spent() >= allowed) break;
       if (!remedies.some(({ moves }) => isWithin(moves, attempt.moves)))
-        tested.push(...(await test(attempt, shrunk[i] ?? (await smallest(attempt, search)), trials)));
+        tested.push(
+          ...(await test(
+            attempt,
+            shrunk[sorted.indexOf(attempt)] ?? (await smallest(attempt, search)),
+            trials,
+          )),
+        );
       hooks.tested(tested);
     }
   }
   return tested.length > 0 ? tested : testUndecided(search, trials);
+}
+
+/** A variant that contains a refuted change has probably passed by the same luck, so it waits for the others. `tested` may grow. */
+export function* refutedLast<A extends Pick<Attempt, 'moves'>>(
+  sorted: readonly A[],
+  tested: readonly Pick<Tested, 'moves' | 'shortfall'>[],
+): Generator<A> {
+  const isSuspect = ({ moves }: A) =>
+    tested.some((each) => each.shortfall === 'unconfirmed' && isWithin(each.moves, moves));
+  for (const open = [...sorted]; open.length > 0;)
+    yield* open.splice(
+      Math.max(
+        0,
+        open.findIndex((each) => !isSuspect(each)),
+      ),
+      1,
+    );
 }
 
 /** Advances the search until variants pass and their alternatives have been tried, or until the budget is spent. */
