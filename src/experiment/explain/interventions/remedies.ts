@@ -326,7 +326,10 @@ async function test(generous: Attempt, shrunk: Attempt, trials: Trials): Promise
   );
   let last: Tested[] = [];
   for (const [i, moves] of [...sizes.values()].entries()) {
-    const confirmation = await trials.confirm(settingsOf(moves), i < sizes.size - 1);
+    const hasLarger = i < sizes.size - 1;
+    // Beyond the budget, only the largest size gets another test.
+    if (i > 0 && hasLarger && trials.spent() >= OVERDRAFT) continue;
+    const confirmation = await trials.confirm(settingsOf(moves), hasLarger);
     if (confirmation !== undefined) last = [{ ...confirmation, moves }];
     const shortfall = confirmation?.shortfall;
     // The size was fitted to the time of the failure, so a slightly larger resource would only fill a little later.
@@ -340,7 +343,7 @@ async function test(generous: Attempt, shrunk: Attempt, trials: Trials): Promise
       shortfall === 'unconfirmed' ||
       shortfall === 'timing' ||
       (shortfall === 'needless' && shrunk !== generous);
-    if (!mayBeTooSmall || trials.spent() >= OVERDRAFT) break;
+    if (!mayBeTooSmall) break;
   }
   return last;
 }
