@@ -1,5 +1,6 @@
 /** The family `releases`: rollouts of new versions, the monitoring that gates them and pages, and moves between stores. */
 import { defineFamily } from '../../src/plugin.js';
+import { monitoringLowering, rolloutLowering } from './compiled/controllers.js';
 import { migration } from './migration.js';
 import { monitoring } from './monitoring.js';
 import { noPages, pages } from './plugin/expectations.js';
@@ -14,6 +15,7 @@ import { rollout } from './rollout.js';
 export const releases = defineFamily({
   name: 'releases',
   models: [rollout, monitoring, migration],
+  lowerings: [rolloutLowering, monitoringLowering],
   expectations: [pages, noPages],
   explanations: [overwrittenRows],
   doubts: [unfinishedMove],

@@ -10,7 +10,21 @@ import type { Scenario } from '../../src/scenario/scenario.js';
 import { parsed } from '../support/evaluated.js';
 import { models } from '../support/small-scenario.js';
 import { compareEngines } from './difference.js';
-import { BALANCER, BROKER, CACHE, CONSUMER, DATABASE, GATEWAY, LOG, ORDER } from './systems.js';
+import {
+  BALANCER,
+  BROKER,
+  CACHE,
+  CONSUMER,
+  DATABASE,
+  GATE,
+  GATEWAY,
+  LOG,
+  MONITORING,
+  ORDER,
+  ROLLOUT,
+  SCRAPES,
+  STRATEGY,
+} from './systems.js';
 
 const TEXT = `
 duration: 1s
@@ -279,6 +293,8 @@ test.each([
   ['traffic/gateway', { ...GATEWAY, upstream: [], limit: [], burst: [] }],
   ['messaging/queue', { ...BROKER, ...OF_CLUSTERS, consumers: [], maxDeliveries: [] }],
   ['streaming/log', LOG],
+  ['releases/rollout', { ...STRATEGY, ...ROLLOUT, ...GATE, group: [], version: [], at: [] }],
+  ['releases/monitoring', { ...MONITORING, ...SCRAPES, targets: [], alerts: [] }],
   [
     'streaming/consumer',
     { ...CONSUMER, ...Object.assign({}, ...ORDER), log: [], operations: [], maxDeliveries: [] },

@@ -18,7 +18,7 @@ test.each(partOf(SEEDS))(`the ${SYSTEMS} generated systems of seed %i agree`, as
   expect(await assertEnginesAgree(SYSTEMS, seed)).toBeGreaterThan(100 * SYSTEMS);
 });
 
-describe.each(['brokers', 'databases', 'pipelines'] as const)('the generated %s', (family) => {
+describe.each(['brokers', 'databases', 'pipelines', 'releases'] as const)('the generated %s', (family) => {
   test.each(partOf(SEEDS.slice(0, 12)))('of seed %i agree', async (seed) => {
     expect(await assertEnginesAgree(SYSTEMS, seed, family)).toBeGreaterThan(100 * SYSTEMS);
   });

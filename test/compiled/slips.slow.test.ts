@@ -92,6 +92,11 @@ const SLIPS_IN_PIPELINES = {
   'a batch has no operation': ['streaming/compiled/log', 'world.operation = request.f', '{}'],
 } as const;
 
+/** The generated releases catch these. */
+const SLIPS_IN_RELEASES = {
+  'the usage of a version misses what a station holds back': ['deployments/sizes', 'station.settle();', ';'],
+} as const;
+
 /** The systems of `shortcuts.ts` catch these. */
 const SLIPS_IN_SHORTCUTS = {
   'a timeout loses a tie with a later event': ['loop', 'this.wheel.hasEventAt(at) || ', ''],
@@ -179,6 +184,10 @@ test.each(Object.entries(SLIPS_IN_DATABASES))('it is caught if %s', async (_, sl
 
 test.each(Object.entries(SLIPS_IN_PIPELINES))('it is caught if %s', async (_, slip) => {
   expect(await failureWith(slip, onGenerated(false, 'pipelines'))).toMatch(DIFFERENCE);
+});
+
+test.each(Object.entries(SLIPS_IN_RELEASES))('it is caught if %s', async (_, slip) => {
+  expect(await failureWith(slip, onGenerated(false, 'releases'))).toMatch(DIFFERENCE);
 });
 
 test.each(Object.entries(SLIPS_IN_SHORTCUTS))('it is caught if %s', async (_, slip) => {

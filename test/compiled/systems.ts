@@ -858,7 +858,86 @@ const pipelines = some(
   },
 );
 
-export const FAMILIES = { systems, brokers, pipelines, databases: replicatedDatabases };
+const DEFECTS = {
+  errors: ['30%'],
+  slowdown: [3],
+  after: ['100ms'],
+  rampUp: ['6s'],
+  above: ['10/s'],
+  crashAfter: ['200ms', 'exponential(300ms)'],
+  neverReady: [true],
+};
+
+export const STRATEGY = {
+  strategy: ['rolling', 'recreate', 'blue-green', 'canary', 'config'],
+  stages: [['50%']],
+};
+
+export const ROLLOUT = {
+  like: ['kubernetes'],
+  maxSurge: [0, 2],
+  maxUnavailable: [1, '100%'],
+  minReady: ['30ms'],
+  progressDeadline: ['300ms'],
+  propagation: ['uniform(0ms, 100ms)'],
+  slo: ['99%'],
+};
+
+export const GATE = {
+  monitoring: ['prom'],
+  bake: ['400ms'],
+  gate: [['error-rate < 1%'], ['p99 < 1.2 x baseline', 'restarts < 1'], ['no alerts']],
+  gateInterval: [undefined, '200ms'],
+};
+
+export const MONITORING = {
+  like: ['prometheus'],
+  buckets: [['2ms', '10ms', '100ms']],
+  initialised: FLAG,
+  slo: ['99%'],
+};
+
+export const SCRAPES = { scrapeInterval: ['50ms'], evaluationInterval: ['50ms'], evaluationOffset: ['5ms'] };
+
+const releaseTo = (group: string) =>
+  fc.record({
+    group: fc.constant(group),
+    versions: some({ v2: some({}, DEFECTS, 3) }),
+    rollout: some({ group: [group], version: ['v2'], at: ['300ms', '500ms'], ...STRATEGY }, ROLLOUT, 3),
+    gate: fc.option(some(GATE)),
+    monitoring: some(
+      {
+        ...SCRAPES,
+        targets: [[group], [group, 'users'], [group, 'jobs', 'db']],
+        alerts: [{ errors: { when: `error-rate(${group}) > 5%`, window: '200ms' } }],
+      },
+      MONITORING,
+    ),
+    bounds: fc.subarray([
+      'mean(deploy.rolled-back) < 50%',
+      'max(deploy.failed-requests) < 10',
+      'max(prom.scraped-p99) < 1s',
+    ]),
+  });
+
+/** One of {@link systems} during the release of a version, which may be bad. */
+const releases = fc
+  .tuple(systems, fc.constantFrom('api', 'api', 'api', 'inner', 'leaf', 'gw', 'lb').chain(releaseTo))
+  .map(([system, { group, versions, rollout, gate, monitoring, bounds }]) => {
+    const { nodes, expect } = system as { nodes: Record<string, object>; expect: string[] };
+    return {
+      ...system,
+      nodes: {
+        ...nodes,
+        [group]: { ...nodes[group], versions },
+        deploy: { model: 'releases/rollout', params: { ...rollout, ...gate } },
+        prom: { model: 'releases/monitoring', params: monitoring },
+      },
+      expect: [...expect, ...bounds],
+    };
+  });
+
+export const FAMILIES = { systems, brokers, pipelines, releases, databases: replicatedDatabases };
 
 const REPAIRS_MAX = 40;
 

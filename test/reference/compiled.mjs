@@ -11,7 +11,7 @@ const cellsOf = ({ any, only }, omitted = []) =>
   [any, Object.keys(only)].map((names) => list(names.filter((name) => !omitted.includes(name))));
 
 export function compiledPage() {
-  const { LINK, LIFECYCLE, PRICE, GROUP, POLICY, CLIENTS, FAULTS } = ACCEPTED;
+  const { LINK, LIFECYCLE, PRICE, VERSION, GROUP, POLICY, CLIENTS, FAULTS } = ACCEPTED;
   const lowerings = builtinFamilies.flatMap((family) => family.lowerings);
   const titles = ['any value', 'only some values'];
   return [
@@ -33,9 +33,13 @@ export function compiledPage() {
     table(
       ['part', ...titles],
       [
-        ['a node group', ...cellsOf(GROUP, ['name', 'model', 'params', 'calls', 'lifecycle', 'price'])],
+        [
+          'a node group',
+          ...cellsOf(GROUP, ['name', 'model', 'params', 'calls', 'lifecycle', 'price', 'versions']),
+        ],
         ['its `lifecycle`', ...cellsOf(LIFECYCLE)],
         ['its `price`', ...cellsOf(PRICE, ['currency'])],
+        ['one of its `versions`', ...cellsOf(VERSION)],
         ['a client group', ...cellsOf(CLIENTS, ['name', ...POLICY.any, ...Object.keys(POLICY.only)])],
         ['a call policy', ...cellsOf(POLICY)],
         ['the network, or a link', ...cellsOf(LINK)],

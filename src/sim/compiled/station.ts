@@ -352,9 +352,13 @@ export class Station implements OpenStation {
     return { waiting: this.level.queued, inService: this.level.inService };
   }
 
-  usage(): ResourceUsage {
+  settle(): Gauge {
     this.level.settle();
-    const { busy, present } = this.gauge.total();
+    return this.gauge;
+  }
+
+  usage(): ResourceUsage {
+    const { busy, present } = this.settle().total();
     return { servers: this.spec.servers, busy, present };
   }
 

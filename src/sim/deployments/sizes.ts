@@ -118,13 +118,14 @@ class UsageRecorder {
 
   /** Must be called whenever the set of pods that callers know changes. */
   set(pods: Iterable<Pod>): void {
+    for (const { pod } of this.ready) for (const station of this.stationsOf(pod)) station.settle();
     this.writeUntilNow();
     this.since = this.world.kernel.now;
     this.ready = [...pods]
       .filter(({ node }) => this.world.nodes[node]!.isListed)
       .map((pod) => ({
         pod,
-        before: this.stationsOf(pod).map(({ gauge }) => gauge.settle().current().busy),
+        before: this.stationsOf(pod).map((station) => station.settle().current().busy),
       }));
   }
 

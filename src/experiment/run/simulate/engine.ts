@@ -87,8 +87,13 @@ const LIFECYCLE: Accepted = {
 
 const PRICE: Accepted = { any: ['currency', 'node', 'core', 'memory', 'request', 'execution'], only: {} };
 
+const VERSION: Accepted = {
+  any: ['errors', 'slowdown', 'after', 'rampUp', 'above', 'crashAfter', 'neverReady'],
+  only: { params: (params: object) => Object.keys(params).length === 0 },
+};
+
 const GROUP: Accepted = {
-  any: ['name', 'model', 'count', 'params', 'calls', 'never', 'placement', 'lifecycle', 'price'],
+  any: ['name', 'model', 'count', 'params', 'calls', 'never', 'placement', 'lifecycle', 'price', 'versions'],
   only: {
     clock: (clock) => refusedIn(clock, { any: [], only: { offset: isZero, drift: isZero } }).length === 0,
     disk: (disk) => refusedIn(disk, { any: ['sync', 'onCrash'], only: {} }).length === 0,
@@ -161,7 +166,7 @@ const QUERIES = ['bound', 'measured', 'series', 'recovers', 'no-collapse', 'stab
 const SAMPLED_MEASURES = [BACKLOG, REQUEST_RATE];
 
 /** For the reference. */
-export const ACCEPTED = { LINK, LIFECYCLE, PRICE, GROUP, POLICY, CLIENTS, FAULTS };
+export const ACCEPTED = { LINK, LIFECYCLE, PRICE, VERSION, GROUP, POLICY, CLIENTS, FAULTS };
 
 export const loweringOf = ({ families }: Scenario, model: unknown): Lowering | undefined =>
   families.flatMap(({ lowerings }) => lowerings).find((each) => each.model === model);
@@ -235,6 +240,8 @@ function* refusals(scenario: Scenario, models: Models): Iterable<string | false 
     yield* under(path, group, GROUP);
     yield* under(`${path}lifecycle.`, group.lifecycle ?? {}, LIFECYCLE);
     yield* under(`${path}price.`, group.price ?? {}, PRICE);
+    for (const { name, params, defects } of group.versions ?? [])
+      yield* under(`${path}versions.${name}.`, { params, ...defects }, VERSION);
     const accepted = lowerings.get(group.name)?.params(group.count);
     if (accepted) yield* under(`${path}params.`, group.params, accepted);
     const step = refusedStep(

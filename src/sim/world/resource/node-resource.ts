@@ -25,6 +25,8 @@ export interface NodeResource {
   recordRejection(why: string): void;
   occupancy(): Occupancy;
   usage(): ResourceUsage;
+  /** Brings the gauge up to now, and returns it. This is not for use during a reading of the record. */
+  settle(): Gauge;
   /** The number of waiting jobs. In a queue that a model manages itself, all jobs wait. */
   queueLength(): number;
   /** The number of requests without a running server of their own, whether they queue, share one or are throttled. */

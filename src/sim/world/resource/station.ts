@@ -230,8 +230,12 @@ export class Station implements NodeResource, JobOwner {
     return this.allJobs().filter(({ arrivedAt }) => arrivedAt < before).length;
   }
 
+  settle(): Gauge {
+    return this.gauge.settle();
+  }
+
   usage() {
-    const { busy, present } = this.gauge.settle().total();
+    const { busy, present } = this.settle().total();
     return { servers: this.count, busy, present };
   }
 
