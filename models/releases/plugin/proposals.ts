@@ -11,14 +11,16 @@ const LAG_LIMITS = [30, 15, 10, 5, 3, 2, 1];
 
 export const soundVersions: Proposer = (scenario) =>
   rolloutsOf(scenario).flatMap(({ target, versions }) =>
-    versions.map((version) => ({
-      group: target.name,
-      role: 'environment',
-      against: ['errors', 'latency'],
-      subject: `version ${version} of ${target.name}${changesText(target, version)}`,
-      label: `release a ${version} of ${target.name} that changes nothing`,
-      set: { [`nodes.${target.name}.versions.${version}`]: '{}' },
-    })),
+    versions
+      .filter((version) => changesText(target, version) !== '')
+      .map((version) => ({
+        group: target.name,
+        role: 'environment',
+        against: ['errors', 'latency'],
+        subject: `version ${version} of ${target.name}${changesText(target, version)}`,
+        label: `release a ${version} of ${target.name} that changes nothing`,
+        set: { [`nodes.${target.name}.versions.${version}`]: '{}' },
+      })),
   );
 
 export const gatedCanary: Proposer = (scenario) =>

@@ -19,10 +19,10 @@ function scenarioOf(tree: object) {
   return read.scenario;
 }
 
-const serviceWith = (params: object) =>
+const serviceWith = (params: object, v2: object = { slowdown: 30 }) =>
   scenarioOf({
     duration: '3min',
-    nodes: { api: apiOf(4, { v2: { slowdown: 30 } }), prom, deploy: rolloutOf(params) },
+    nodes: { api: apiOf(4, { v2 }), prom, deploy: rolloutOf(params) },
     clients: { users: usersOf('constant(1/s)') },
   });
 
@@ -41,6 +41,10 @@ test('a cause says what the version changes', () => {
     'version v2 of api (30 times slower)',
     'the way in which deploy checks v2 (30 times slower)',
   ]);
+});
+
+test('a version that changes nothing is not tested as a cause', () => {
+  expect(soundVersions(serviceWith(STAGED, {}))).toEqual([]);
 });
 
 test('the proposed gate on the lag stops a slow consumer, which a gate on errors passes', () => {
