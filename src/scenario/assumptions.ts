@@ -129,7 +129,7 @@ const entryText = ({ text, at, repeats }: Fault, isOpen: boolean): string =>
 const durationText = ({ duration, warmUp, timing }: Scenario): string =>
   timing?.open.includes('duration')
     ? 'chosen automatically'
-    : `${durationNotation(duration)} of simulated time${warmUp > 0 ? `, of which the first ${durationNotation(warmUp)} are not measured` : ''}`;
+    : `${formatDuration(Number(duration))} of simulated time${warmUp > 0 ? `, of which the first ${formatDuration(Number(warmUp))} are not measured` : ''}`;
 
 const entriesOf = (tree: Tree): (readonly [string, Tree])[] =>
   Object.entries(tree ?? {}).filter(([, value]) => value !== undefined);
