@@ -13,7 +13,7 @@ spec:
       restartPolicy: Never
       containers:
         - name: hunt
-          image: registry.example.com/foretell:0.4.0
+          image: registry.example.com/foretell:0.5.0
           command:
             - sh
             - -c

@@ -14,7 +14,7 @@ spec:
       securityContext: { runAsNonRoot: true, runAsUser: 1000 }
       containers:
         - name: worker
-          image: registry.example.com/foretell:0.4.0
+          image: registry.example.com/foretell:0.5.0
           command: [npx, foretell, worker, --on, 'redis://:$(PASSWORD)@foretell-queue:6379', --jobs, '4']
           env: [{ name: PASSWORD, valueFrom: { secretKeyRef: { name: foretell-queue, key: password } } }]
           resources: { requests: { cpu: '4', memory: 2Gi }, limits: { memory: 4Gi } }
