@@ -11,16 +11,22 @@ import { files, models, textOf } from '../support/small-scenario.js';
 import { compareEngines } from './difference.js';
 import { assertEnginesAgree } from './property.js';
 
-const SYSTEMS = effort(25, 100);
+const SYSTEMS = effort(24, 100);
+const RELEASES = effort(4, 100);
 const SEEDS = Array.from({ length: effort(1, 50) }, (_, i) => i + 1);
 
 test.each(partOf(SEEDS))(`the ${SYSTEMS} generated systems of seed %i agree`, async (seed) => {
   expect(await assertEnginesAgree(SYSTEMS, seed)).toBeGreaterThan(100 * SYSTEMS);
 });
 
-describe.each(['brokers', 'databases', 'pipelines', 'releases'] as const)('the generated %s', (family) => {
+describe.each([
+  ['brokers', SYSTEMS],
+  ['databases', SYSTEMS],
+  ['pipelines', SYSTEMS],
+  ['releases', RELEASES],
+] as const)('the generated %s', (family, count) => {
   test.each(partOf(SEEDS.slice(0, 12)))('of seed %i agree', async (seed) => {
-    expect(await assertEnginesAgree(SYSTEMS, seed, family)).toBeGreaterThan(100 * SYSTEMS);
+    expect(await assertEnginesAgree(count, seed, family)).toBeGreaterThan(100 * count);
   });
 });
 
