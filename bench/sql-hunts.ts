@@ -2,7 +2,7 @@
  * The elapsed time from the command to the shrunk counterexample for each file in `scenarios/sql`, in this build and in that
  * of another commit. It needs an idle machine.
  *
- *     npm run bench -- sql-hunts [NAME ...] [--commit f98f4ad8d | --checkout FOLDER] [--seed 1]
+ *     npm run bench -- sql-hunts [NAME ...] [--commit HEAD | --checkout FOLDER] [--seed 1]
  *
  * Each build hunts its own copy of the files, with default options but without the search for a remedy.
  */
@@ -16,7 +16,7 @@ import { measureNode } from './process.js';
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
-    commit: { type: 'string', default: 'f98f4ad8d' },
+    commit: { type: 'string', default: 'HEAD' },
     checkout: { type: 'string' },
     seed: { type: 'string', default: '1' },
   },
