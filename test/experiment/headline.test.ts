@@ -1,7 +1,7 @@
 /** The first sentence is about the failure that matters, and does not contradict its own numbers. */
 import { expect, test } from 'vitest';
-import { stabilityFinding } from '../../reports/charts/stability-text.js';
-import { adviceRemarks } from '../../reports/pages/advice.js';
+import { recoveryText, stabilityFinding } from '../../reports/charts/stability-text.js';
+import { adviceRemarks, causeRemarks } from '../../reports/pages/advice.js';
 import { answerOf } from '../../reports/pages/run-answer.js';
 import { effectOf } from '../../src/experiment/explain/interventions/advise.js';
 import { parsed, results } from './queues.js';
@@ -48,6 +48,21 @@ test('the answer of limit states a recovery that takes much longer than its trig
   };
   expect(finding(50)).toMatch(/recovers from .*, but recovery from a stall of db takes about 50 s$/);
   expect(finding(20)).not.toContain('recovery');
+});
+
+test('a slow recovery that the answer of limit states is not repeated', () => {
+  const line = (within_s: number) => {
+    const trials = [{ kind: 'stall', group: 'db', size_s: 10, outcome: 'recovers', within_s, why: null }];
+    return recoveryText({ stability: { load: 100, trials } } as never);
+  };
+  expect(line(20)).toMatch(/^After .*stall of db/);
+  expect(line(50)).toBeUndefined();
+});
+
+test('a wrong setting is the weak point if a fault is the cause', () => {
+  const diagnosis = { causes: [[{ role: 'setting', subject: 'the timeout of users' }]] };
+  const labelBeside = (faults: string[]) => causeRemarks({ diagnosis, cause: { faults } } as never)[0]!.label;
+  expect([labelBeside(['crash db']), labelBeside([])]).toEqual(['Weak point', 'Cause']);
 });
 
 test('a partial remedy with which the scenario fails is not called an unconfirmed pass', () => {
