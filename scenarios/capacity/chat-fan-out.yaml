@@ -18,7 +18,7 @@ name: Chat fan-out
 question: How many gateways are needed to deliver 99 % of messages within 200 ms?
 duration: 120s
 warmUp: 5s
-effort: 3 # bursts make the p99 vary, and the usual budget allows only four of these large runs
+effort: 6 # bursts make the p99 vary, and the usual budget allows only four of these large runs
 nodes:
   gateway: { model: queueing/station, count: 8, params: { servers: 1, service: exponential(500us) } }
 network:

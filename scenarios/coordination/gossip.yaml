@@ -10,7 +10,7 @@
 name: Gossip among 1,000 nodes
 question: How long does it take until all members know that one has crashed?
 duration: 35s
-runs: 3
+runs: 5
 nodes:
   cluster: { model: coordination/swim, count: 1000, params: { like: serf@0.9 } }
 network: { latency: 'lognormal(p50=1ms, p99=5ms)' }

@@ -8,7 +8,7 @@
 name: Rebuilding a read model
 question: How long does a read model need to rebuild its state from the log, with and without snapshots?
 duration: 30s
-runs: 3
+runs: 5
 nodes:
   events: { model: streaming/log, params: { partitions: 2, linger: 50ms } }
   view: { model: streaming/projection, params: { upstream: events, apply: 2ms, snapshotEvery: 500 } }

@@ -7,6 +7,7 @@
 name: Mutual exclusion, hunted
 question: Does a lock have one holder at a time, despite crashes, partitions and clock jumps?
 duration: 4s
+continue: false # the lock is overloaded on purpose, so that the workers always compete for it
 nodes:
   locks: { model: coordination/locks, params: { lease: 600ms, timeout: 400ms, heartbeat: 100ms, electionTimeout: "uniform(250ms, 400ms)" } }
   workers:
