@@ -1,6 +1,6 @@
 /** Lists what a scenario assumes for the readers of a report. */
 
-import { formatCount, formatDuration } from '../analysis/format.js';
+import { formatCount, formatDuration, trimZeros } from '../analysis/format.js';
 import type { Assumption } from '../analysis/results/assumption.js';
 import { groupRepeated } from '../analysis/results/repeated.js';
 import { firstFew } from '../kernel/text.js';
@@ -126,10 +126,12 @@ const faultsText = ({ faults, timing }: Scenario): string =>
 const entryText = ({ text, at, repeats }: Fault, isOpen: boolean): string =>
   `${isOpen ? text.replace(` at ${durationNotation(at)}`, '') : text}${repeats ? ` every ${durationNotation(repeats.every)}` : ''}`;
 
+const timeText = (ns: number): string => trimZeros(formatDuration(ns));
+
 const durationText = ({ duration, warmUp, timing }: Scenario): string =>
   timing?.open.includes('duration')
     ? 'chosen automatically'
-    : `${formatDuration(Number(duration))} of simulated time${warmUp > 0 ? `, of which the first ${formatDuration(Number(warmUp))} are not measured` : ''}`;
+    : `${timeText(duration)} of simulated time${warmUp > 0 ? `, of which the first ${timeText(warmUp)} are not measured` : ''}`;
 
 const entriesOf = (tree: Tree): (readonly [string, Tree])[] =>
   Object.entries(tree ?? {}).filter(([, value]) => value !== undefined);
