@@ -8,7 +8,12 @@ import type { Ctx } from './state.js';
 
 const storeOf = ({ params: { versionStore: versions, upstream: store } }: Ctx) =>
   versions.length > 0 ? versions : store;
-const keyOf = (key: Json): string => `version of ${JSON.stringify(key)}`;
+
+const PREFIX = 'version of ';
+
+/** Such a key is not quoted again. If the store calls the cache, the escapes would double in each round of that loop. */
+const keyOf = (key: Json): string =>
+  PREFIX + (typeof key === 'string' && key.startsWith(PREFIX) ? key : JSON.stringify(key));
 
 export const isVersioned = ({ params }: Ctx): boolean => params.invalidation === 'versioned-keys';
 
