@@ -18,6 +18,11 @@ sweep:
     silent:
       nodes.it.params.renewTimeout: 2s
       faults: [ { at: 2s, for: 3s, pause: leader(it) } ]
+    unreachable:
+      nodes.it.params.driftBound: 1%
+      nodes.workers.params.operations: [ { with lock(it): [ wait 3s ] } ]
+      clients.app.timeout: 10s
+      faults: [ { at: 1s, for: 3s, pause: it } ]
     independent:
       nodes.it.params.replication: independent
       nodes.it.params.persistence: true
