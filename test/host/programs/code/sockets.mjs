@@ -169,6 +169,16 @@ export const read = suite({
     far.write('stray');
     return [await once(req.socket, 'close'), Object.keys(agent.freeSockets)];
   },
+  async 'a connection that was opened for an aborted request joins the pool'() {
+    const server = http.createServer();
+    const options = { ...(await portOf(server)), agent: new http.Agent({ keepAlive: true, maxSockets: 1 }) };
+    const [first, queued] = [0, 1].map(() => http.get(options).on('error', () => {}));
+    await once(server, 'request');
+    queued.destroy();
+    first.destroy();
+    await codeOf(queued);
+    return Object.keys(options.agent.freeSockets).length;
+  },
   async 'the margins of the keep-alive timeout are options'() {
     const server = http.createServer({ keepAliveTimeout: 3000, keepAliveTimeoutBuffer: 70 }, echo);
     const agent = new http.Agent({ keepAlive: true, timeout: 9000, agentKeepAliveTimeoutBuffer: 200 });

@@ -102,6 +102,8 @@ export class ClientRequest extends OutgoingMessage {
   #giveUp(socket: HttpSocket | undefined, cause: Error | null | undefined): void {
     const error = cause ?? this.#cause ?? (this.aborted ? undefined : hangUp());
     this.destroyed = true;
+    // The agent keeps a connection only if its last request allows that.
+    if (socket !== undefined) socket._httpMessage = this;
     if (!cause && this.agent !== undefined && !socket?.destroyed) socket?.emit('free');
     else socket?.destroy();
     if (error) this.emit('error', error);
