@@ -240,13 +240,16 @@ test.each([
 });
 
 test.runIf(effort(0, 1))(
-  'the order service sustains 700 to 745/s, and its threads are the busiest resource',
+  'the limit of the order service is 700 to 745/s, the answer is at most 3 % lower, and its threads are the busiest resource',
   () => {
     const found = limit(
       readFileSync(new URL('../../../scenarios/services/orders.yaml', import.meta.url), 'utf8'),
     );
-    expect(found.answer!.number).toBeGreaterThanOrEqual(700);
-    expect(found.answer!.number).toBeLessThanOrEqual(745);
+    const estimate = found.crossing!.estimate!;
+    expect(estimate).toBeGreaterThanOrEqual(700);
+    expect(estimate).toBeLessThanOrEqual(745);
+    expect(found.answer!.number).toBeGreaterThanOrEqual(0.97 * estimate);
+    expect(found.answer!.number).toBeLessThanOrEqual(estimate);
     expect(found).toMatchObject({ resources: [{ resource: 'threads' }] });
   },
   600_000,
