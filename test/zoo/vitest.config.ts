@@ -6,6 +6,8 @@ const ROOT = new URL('../..', import.meta.url).pathname;
 const { file, find, replace } = JSON.parse(process.env.MUTANT ?? '{}') as Record<string, string>;
 
 export default mergeConfig(base, {
+  // The key of a cached module does not include `MUTANT`, so a run would get the sources of an earlier mutant.
+  test: { fsModuleCache: false },
   plugins: [
     {
       name: 'mutant',
