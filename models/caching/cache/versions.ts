@@ -11,7 +11,10 @@ const storeOf = ({ params: { versionStore: versions, upstream: store } }: Ctx) =
 
 const PREFIX = 'version of ';
 
-/** Such a key is not quoted again. If the store calls the cache, the escapes would double in each round of that loop. */
+/**
+ * The key under which the version of `key` is stored. A key that already has the prefix is not quoted again: if the version
+ * store calls the cache, its escapes would otherwise double in each round of that loop.
+ */
 const keyOf = (key: Json): string =>
   PREFIX + (typeof key === 'string' && key.startsWith(PREFIX) ? key : JSON.stringify(key));
 

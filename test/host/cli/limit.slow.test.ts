@@ -240,7 +240,7 @@ test.each([
 });
 
 test.runIf(effort(0, 1))(
-  'the limit of the order service is 700 to 745/s, the answer is at most 3 % lower, and its threads are the busiest resource',
+  'the estimated limit of the order service is 700 to 745/s, the answer is at most 3 % lower, and its threads are the busiest resource',
   () => {
     const found = limit(
       readFileSync(new URL('../../../scenarios/services/orders.yaml', import.meta.url), 'utf8'),
