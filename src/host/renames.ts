@@ -1,5 +1,5 @@
 /**
- * Every former name that scenario files and the command line still accept, with its current name.
+ * Every former name that scenario files still accept, with its current name.
  *
  * Using a former name prints a deprecation warning. Nothing else in the code knows these names.
  */
@@ -21,9 +21,6 @@ const measures = (model: string, names: Readonly<Record<string, string>>): Renam
 
 const conditions = (names: Readonly<Record<string, string>>): Rename[] =>
   Object.entries(names).map(([from, to]) => ({ kind: 'condition', from, to }));
-
-const options = (command: string, names: Readonly<Record<string, string>>): Rename[] =>
-  Object.entries(names).map(([from, to]) => ({ kind: 'option', commands: [command], from, to }));
 
 export const RENAMES: readonly Rename[] = [
   // Keys and keywords of scenario files
@@ -244,20 +241,5 @@ export const RENAMES: readonly Rename[] = [
     'a key is found hot': 'a key is detected as hot',
     'a repeated request gets its first answer': 'a repeated request receives its original response',
     'a participant asks and learns of a commit': 'a participant learns of a commit by inquiring',
-  }),
-
-  // Options of commands
-  ...options('hunt', { '--seeds': '--runs' }),
-  ...options('worker', { '--redis': '--on' }),
-  ...options('open', { '--to': '--out' }),
-  ...options('cache', { '--policy': '--eviction' }),
-  ...options('partition', { '--points': '--virtual-nodes' }),
-  ...options('theory', { '--patience': '--queue-timeout' }),
-  ...options('check', {
-    '--model': '--object',
-    '--checker': '--expect',
-    '--guarantee': '--expect',
-    '--consistency-models': '--expect',
-    '--bound': '--expect',
   }),
 ];

@@ -19,8 +19,6 @@ export type Rename = { readonly from: string; readonly to: string } & (
   | { readonly kind: 'keyword'; readonly field: string }
   /** A named argument of a keyword in a field's value, or in the values of a field that is a mapping. */
   | { readonly kind: 'argument'; readonly field: string; readonly keyword: string }
-  /** An option of these commands, such as `--seeds`. */
-  | { readonly kind: 'option'; readonly commands: readonly string[] }
 );
 
 /** A use of a deprecated name in a scenario file or in a setting. */

@@ -16,7 +16,6 @@ const COMMANDS = {
     'check-options',
     'cli',
     'determinism',
-    'former-options',
     'hunt',
     'json-output',
     'limit',

@@ -2,7 +2,7 @@
 import './node-version.js'; // must be first
 import { CommanderError } from 'commander';
 import { EXIT } from './exit.js';
-import { withCurrentOptions } from './former-options.js';
+import { withDeclaredSpellings } from './option-spellings.js';
 import { program } from './program.js';
 import { mistakeOf } from './user-errors.js';
 
@@ -37,7 +37,7 @@ process.once('uncaughtException', (error) => process.exit(failed(error)));
 
 /** Resolves when the command has finished. The bundle's entry point awaits this promise. */
 export const finished = program
-  .parseAsync(withCurrentOptions(program, process.argv.slice(2)), { from: 'user' })
+  .parseAsync(withDeclaredSpellings(program, process.argv.slice(2)), { from: 'user' })
   .catch((error) => {
     process.exitCode = failed(error);
   });

@@ -309,11 +309,6 @@ program
     'the property to check, written as in scenario files (the group name is optional): linearizable, serializable, read-your-writes, "staleness < 500ms", set-full, "lag < 5s", bank, kafka, …; repeatable (default with --object: linearizable, or strict-serializable for transactions)',
     several('--expect'),
   )
-  // These options are deprecated. They take different values from --expect, so they are not simple aliases.
-  .addOption(new Option('--checker <name>').argParser(several('--checker')).hideHelp())
-  .addOption(new Option('--guarantee <name>').argParser(several('--guarantee')).hideHelp())
-  .addOption(new Option('--consistency-models <levels>').hideHelp())
-  .addOption(new Option('--bound <limit>').hideHelp())
   .optionsGroup('Checkers:')
   .option('--linearizable', 'for set-full: treat stale reads as errors')
   .option(

@@ -66,6 +66,18 @@ test('an option applies to the one check that supports it, and the other check h
   expect(checker.summary.notes.join()).not.toContain('--linearizable');
 });
 
+test('the expected isolation level decides the verdict', () => {
+  writeFileSync(
+    join(DIR, 'stale-txn.jsonl'),
+    operation(0, 'txn', [['append', 'x', 1]], 10) +
+      operation(1, 'txn', [['r', 'x', []]], 20) +
+      operation(1, 'txn', [['r', 'x', [1]]], 30),
+  );
+  const statusOf = (level: string) =>
+    check('stale-txn.jsonl', '--object', 'list-append', '--expect', level).status;
+  expect(['serializable', 'strict-serializable'].map(statusOf)).toEqual([0, 1]);
+});
+
 test('the time unit must be given if it is unknown and a check needs it', () => {
   const bounded = ['--object', 'register', '--expect', 'staleness <= 5s'];
   const withoutUnit = check('behind.jsonl', ...bounded);
@@ -91,7 +103,13 @@ test.each([
     '--assume is for transactions over registers',
   ],
   [['txn.jsonl', '--object', 'register'], 'the history looks like --object list-append'],
-  [['behind.jsonl', '--object', 'register', '--bound', '5s'], '--bound is for staleness and lag'],
+  [['behind.jsonl', '--expect', 'linearizable'], 'specify the data type'],
+  [
+    ['behind.jsonl', '--object', 'register', '--expect', 'serializable'],
+    'serializable applies to transactions',
+  ],
+  [['behind.jsonl', '--object', 'register', '--expect', 'causal<5s'], 'causal takes no bound'],
+  [['behind.jsonl', '--object', 'register', '--expect', 'p99(app)<5s'], 'p99 is about performance'],
   [
     ['set.jsonl', '--object', 'set', '--initial', 'unknown'],
     '--initial unknown applies to --object register',

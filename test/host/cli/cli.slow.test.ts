@@ -114,7 +114,7 @@ test('a session guarantee can also be checked on a history', () => {
     ].join('\n'),
   );
   const check = (guarantee: string, ...more: string[]) =>
-    foretell('check', history, '--object', 'register', '--guarantee', guarantee, ...more);
+    foretell('check', history, '--object', 'register', '--expect', guarantee, ...more);
   const broken = check('read-your-writes');
   expect(broken.status).toBe(1);
   expect(broken.stdout).toMatch(/^FAIL .* as register: read-your-writes\n\n"read null" of process 0/);
@@ -212,10 +212,10 @@ test('invalid arguments exit with 64 and suggest a correction', () => {
     [['check', 'h.edn'], /--object/],
     [['check', 'h.edn', '--object', 'registre'], /register/],
     [
-      ['check', 'h.edn', '--object', 'register', '--guarantee', 'monotonic-read'],
+      ['check', 'h.edn', '--object', 'register', '--expect', 'monotonic-read'],
       /did you mean monotonic-reads/,
     ],
-    [['check', 'h.edn', '--object', 'kv', '--guarantee', 'monotonic-reads'], /not to kv/],
+    [['check', 'h.edn', '--object', 'kv', '--expect', 'monotonic-reads'], /not to kv/],
     [['models', 'consensus/rafd'], /consensus\/raft/],
     [['new', 'tiny.yaml'], /already/],
     [['new', 'shop', '--template', 'servce'], /did you mean service/],

@@ -64,11 +64,11 @@ test('a violation lists the events of its message, and check finds it in the wri
     /Observed violation.*Fault: pause b.*a\/1 delivers .* redelivers .*End of fault.* acknowledges .* acknowledges /,
   );
   const check = (...args: string[]) =>
-    outputOf('check', 'out/q/latest/messages/a.jsonl', '--checker', ...args);
+    outputOf('check', 'out/q/latest/messages/a.jsonl', '--expect', ...args);
   expect(check('no-duplicates')).toMatch(/^1 .*processed twice.*pause b/);
   expect(check('at-least-once')).toMatch(/^0 /);
-  expect(check('lag', '--bound', '1s')).toMatch(/^0 /);
-  expect(check('lag', '--bound', '700ms')).toMatch(/^1 .*waited longer than 700 ms/);
+  expect(check('lag <= 1s')).toMatch(/^0 /);
+  expect(check('lag <= 700ms')).toMatch(/^1 .*waited longer than 700 ms/);
   expect(check('lag')).toMatch(/^64 .*lag < 5s/);
 });
 

@@ -15,7 +15,7 @@ import { isObjectName, OBJECT_NAMES, type ObjectName } from '../../../analysis/h
 import { UsageError } from '../exit.js';
 import { known } from '../option-values.js';
 import type { Checks } from './expectations.js';
-import { GUARANTEES, LINEARIZABLE, type Named } from './guarantee.js';
+import { LINEARIZABLE, type Named } from './guarantee.js';
 import type { TransactionFlags } from './transactions.js';
 
 export type CheckSpec =
@@ -26,37 +26,32 @@ export type CheckSpec =
 
 const ALL_NAMES = [...new Set<string>([...OBJECT_NAMES, ...TRANSACTION_MODELS])];
 
-/** Throws for unknown names, before the history is read. */
-export function checkNames({ object, checkers, guarantees, needsObject }: Checks): void {
+/** Throws for a missing or unknown data type, before the history is read. */
+export function checkNames({ object, needsObject }: Checks): void {
   if (object === undefined && needsObject)
     throw new UsageError(
       'specify the data type of the history, such as --object register (scenarios use cas-register by default); only some expectations, such as --expect set-full, work without a data type',
     );
-  for (const { name } of checkers) checkerOf(name);
-  for (const { name } of guarantees) known('guarantee', name, GUARANTEES);
   if (object === undefined) return;
   if (!ALL_NAMES.includes(object) && COUNTING_CHECKER_NAMES.some((each) => each === object))
     throw new UsageError(`${object} is an expectation, not a data type; use --expect ${object}`);
   known('data type', object, ALL_NAMES);
 }
 
-const checkerOf = (name: string): CountingCheckerName =>
-  known('checker', name.replace(/^:/, ''), COUNTING_CHECKER_NAMES);
-
 export const checksOf = (history: HistoryText, checks: Checks & TransactionFlags): readonly CheckSpec[] => [
   ...(checks.needsObject ? checksOfObject(history, checks) : []),
-  ...checks.checkers.map((each): CheckSpec => ({ ...each, kind: 'checker', name: checkerOf(each.name) })),
+  ...checks.checkers.map((each): CheckSpec => ({ ...each, kind: 'checker' })),
 ];
 
 /** Creates one check per guarantee. The default is linearizability or, for transactions, the search for anomalies. */
 function checksOfObject(
   history: HistoryText,
-  { object: model = '', guarantees, consistencyModels, anomalies, assume, expect }: Checks & TransactionFlags,
+  { object: model = '', guarantees, levels, anomalies, assume, expect }: Checks & TransactionFlags,
 ): readonly CheckSpec[] {
   const transactional = TRANSACTION_MODELS.find((each) => each === model);
-  const wantsTransactions = [consistencyModels, anomalies, assume].some((option) => option !== undefined);
-  if (transactional === undefined && expect !== undefined && (consistencyModels ?? anomalies) !== undefined)
-    throw new UsageError(`${consistencyModels ?? anomalies} applies to ${TRANSACTIONS[0]}, not to ${model}`);
+  const wantsTransactions = [levels, anomalies, assume].some((option) => option !== undefined);
+  if (transactional === undefined && expect !== undefined && (levels ?? anomalies) !== undefined)
+    throw new UsageError(`${levels?.join() ?? anomalies} applies to ${TRANSACTIONS[0]}, not to ${model}`);
   // list-append names both a transaction workload and a data type, so the options and the history decide which is meant.
   const isSingle = isObjectName(model) && !wantsTransactions && !isOfTransactions(history);
   if (transactional !== undefined && !isSingle) {
@@ -90,11 +85,6 @@ const FLAGS: { readonly [flag: string]: readonly [string, AppliesTo] } = {
   '--accounts': BANK,
   '--total-amount': BANK,
   '--negative-balances': BANK,
-  '--bound': [
-    'staleness and lag',
-    (spec) => 'name' in spec && ['bounded-staleness', 'lag'].includes(spec.name),
-  ],
-  '--consistency-models': TRANSACTIONS,
   '--anomalies': TRANSACTIONS,
   '--assume': [
     'transactions over registers (--object rw-register)',

@@ -1,24 +1,25 @@
 /** Parses `foretell check --expect`, and sorts the expectations by the kind of checker that evaluates them. */
 import { LEVEL_NAMES } from '../../../analysis/check/transactions/levels.js';
-import { COUNTING_CHECKER_NAMES } from '../../../analysis/history/counting-names.js';
+import {
+  COUNTING_CHECKER_NAMES,
+  type CountingCheckerName,
+} from '../../../analysis/history/counting-names.js';
 import { UsageError } from '../exit.js';
 import { known } from '../option-values.js';
 import { BOUNDED, GUARANTEES, type Named } from './guarantee.js';
 
-/** The options that select checks. All except `object`, `expect` and `anomalies` are deprecated. */
+/** The options that select checks. */
 export interface Requested {
   readonly object?: string;
   readonly expect?: readonly string[];
   readonly anomalies?: string;
-  readonly checker?: readonly string[];
-  readonly guarantee?: readonly string[];
-  readonly consistencyModels?: string;
-  readonly bound?: string;
 }
 
-export interface Checks extends Pick<Requested, 'object' | 'expect' | 'anomalies' | 'consistencyModels'> {
+export interface Checks extends Requested {
   readonly guarantees: readonly Named[];
-  readonly checkers: readonly Named[];
+  readonly checkers: readonly Named<CountingCheckerName>[];
+  /** The expected isolation levels. Absent if there are none. */
+  readonly levels?: readonly string[];
   /** Whether the history is checked against a data type, and not only by counting checkers. */
   readonly needsObject: boolean;
 }
@@ -36,29 +37,28 @@ const NAMES = [
 
 /** Throws {@link UsageError} for an unknown or malformed expectation. */
 export function withExpectations(options: Requested): Checks {
-  const withBound = (name: string): Named => ({ name, bound: options.bound && `<= ${options.bound}` });
-  const guarantees = (options.guarantee ?? []).map(withBound);
-  const checkers = (options.checker ?? []).map(withBound);
-  const levels = options.consistencyModels === undefined ? [] : [options.consistencyModels];
+  const guarantees: Named[] = [];
+  const checkers: Named<CountingCheckerName>[] = [];
+  const levels: string[] = [];
   const anomalies = options.anomalies === undefined ? [] : [options.anomalies];
   for (const { name, subject, bound } of (options.expect ?? []).map(parse)) {
+    const checker = COUNTING_CHECKER_NAMES.find((each) => each === name);
     if (name === STALENESS) guarantees.push({ name: BOUNDED, bound });
     else if (name === NEVER_SHOWS) anomalies.push(subject.split('.').at(-1)!);
     else if (GUARANTEES.includes(name)) guarantees.push({ name });
-    else if (COUNTING_CHECKER_NAMES.some((each) => each === name)) checkers.push({ name, bound });
+    else if (checker !== undefined) checkers.push({ name: checker, bound });
     else levels.push(name);
   }
   const needsObject =
     checkers.length === 0 ||
     guarantees.length > 0 ||
-    (options.expect === undefined
-      ? options.object !== undefined
-      : levels.length > 0 || anomalies.length > Number(options.anomalies !== undefined));
+    levels.length > 0 ||
+    anomalies.length > Number(options.anomalies !== undefined);
   return {
     guarantees,
     checkers,
     needsObject,
-    ...(levels.length > 0 && { consistencyModels: levels.join() }),
+    ...(levels.length > 0 && { levels }),
     ...(anomalies.length > 0 && { anomalies: anomalies.join() }),
   };
 }

@@ -4,7 +4,7 @@ import { wrap } from '../../../../reports/pages/terminal-text.js';
 import { ANOMALY_NAMES } from '../../../analysis/check/transactions/anomalies.js';
 import { elleJson } from '../../../analysis/check/transactions/elle-json.js';
 import { checkTransactionHistory } from '../../../analysis/check/transactions/from-text.js';
-import { LEVEL_NAMES, levelOf } from '../../../analysis/check/transactions/levels.js';
+import { levelOf } from '../../../analysis/check/transactions/levels.js';
 import { ASSUMPTIONS } from '../../../analysis/check/transactions/versions.js';
 import type { Anomaly, TransactionModel, TransactionResult } from '../../../analysis/check/transactions.js';
 import type { HistoryText } from '../../../analysis/history/event-fields.js';
@@ -14,7 +14,7 @@ import type { InitialState } from './operations.js';
 import { accepted, type CheckOutput, resultText, wrapped } from './output.js';
 
 export interface TransactionFlags {
-  readonly consistencyModels?: string;
+  readonly levels?: readonly string[];
   readonly anomalies?: string;
   readonly assume?: string;
   readonly budget?: number;
@@ -30,9 +30,7 @@ export function checkTransactionsOf(
   flags: TransactionFlags,
   initial: InitialState,
 ): CheckOutput {
-  const levels = namesIn(flags.consistencyModels, 'isolation level', LEVEL_NAMES)?.map(
-    (name) => levelOf(name)!,
-  );
+  const levels = flags.levels?.map((name) => levelOf(name)!);
   const anomalies = namesIn(flags.anomalies, 'anomaly', ANOMALY_NAMES);
   const assume = namesIn(flags.assume, 'assumption', ASSUMPTIONS);
   const checked = checkTransactionHistory(history, {
