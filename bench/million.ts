@@ -13,7 +13,7 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from '
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import type { SweepPoint, SweepResult } from '../src/analysis/results/sweep.js';
-import { writeFile } from '../src/host/files/read-write.js';
+import { writeFile } from '../src/host/files/write/file.js';
 import { CLI, withFleet } from './fleet/local.js';
 
 const [toRun = 12_000, thousands = 1000] = process.argv.slice(2).map(Number);
@@ -57,7 +57,9 @@ await withFleet(async ({ url, folder, workers: [paused] }) => {
   const first = sweep();
   while (first.exitCode === null && !hasPoint()) await setTimeout(100);
   if (first.kill('SIGKILL')) await once(first, 'exit');
-  writeFile(pathOf('points.jsonl'), copiesOf(readFileSync(pathOf('points.jsonl'), 'utf8').split('\n')[0]!));
+  writeFile(pathOf('points.jsonl'), copiesOf(readFileSync(pathOf('points.jsonl'), 'utf8').split('\n')[0]!), {
+    force: true,
+  });
 
   let signals = 0;
   const pausing = setInterval(() => paused!.kill(signals++ % 2 === 0 ? 'SIGSTOP' : 'SIGCONT'), PAUSE_MS);

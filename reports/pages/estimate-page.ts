@@ -1,4 +1,5 @@
 /** The terminal output of `foretell estimate`: the result, and then each step with its arithmetic. */
+
 import { formatCost } from '../../src/analysis/cost.js';
 import {
   formatBitRate,
@@ -12,6 +13,7 @@ import {
 } from '../../src/analysis/format.js';
 import type { EstimatedResource, EstimateResult } from '../../src/analysis/results/estimate.js';
 import { sumOf } from '../../src/kernel/collect.js';
+import type { TerminalOptions } from './terminal.js';
 import { painter, wrap } from './terminal-text.js';
 
 type Line = readonly [label: string, text: string];
@@ -39,11 +41,8 @@ function bytes(size: number): string {
   return `${plain(size / 1000 ** power)} ${['', 'k', 'M', 'G', 'T', 'P'][power]}B`;
 }
 
-export function estimateText(
-  result: EstimateResult,
-  { width, color }: { readonly width: number; readonly color: boolean },
-): string {
-  const { bold } = painter(color);
+export function estimateText(result: EstimateResult, { width, color, introducer }: TerminalOptions): string {
+  const { bold } = painter(color, introducer);
   const { groups, resources, assumed, loop } = result;
   if (loop !== undefined) {
     const text = `There is no estimate, because requests circulate without end: ${loop.join(' → ')}.`;

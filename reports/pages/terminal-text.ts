@@ -14,8 +14,9 @@ export interface Paint {
 const ESCAPE = String.fromCharCode(27);
 
 /** Adds colours as ANSI escapes (ECMA-48 SGR), or leaves text unchanged. */
-export function painter(color: boolean): Paint {
-  const style = (code: number) => (text: string) => (color ? `${ESCAPE}[${code}m${text}${ESCAPE}[0m` : text);
+export function painter(color: boolean, introducer = ESCAPE): Paint {
+  const style = (code: number) => (text: string) =>
+    color ? `${introducer}[${code}m${text}${introducer}[0m` : text;
   return { bold: style(1), dim: style(2), red: style(31), green: style(32), yellow: style(33) };
 }
 

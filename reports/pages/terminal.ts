@@ -14,6 +14,8 @@ export interface TerminalOptions {
   /** Number of columns, at least 40. */
   readonly width: number;
   readonly color: boolean;
+  /** Stands for ESC in the colours, so that the caller can tell them from any ESC in the user's text. */
+  readonly introducer?: string;
   /** Whether to print the complete result instead of one screen. */
   readonly verbose?: boolean;
   /** What has been printed of earlier versions of the result. The text then has only what is new. */
@@ -42,12 +44,12 @@ export const printed =
 /** Without `details`, the text is limited to one screen. */
 function textOf(
   page: Page,
-  { width, color, transcript = createTranscript(), stage = 'complete' }: TerminalOptions,
+  { width, color, introducer, transcript = createTranscript(), stage = 'complete' }: TerminalOptions,
   details?: readonly (readonly string[])[],
 ): string {
   const writing = {
     width: Math.max(WIDTH_MIN, width),
-    paint: painter(color),
+    paint: painter(color, introducer),
     isWhole: details !== undefined,
   };
   return transcript(page, stage, writing, details)
@@ -58,7 +60,7 @@ function textOf(
 /** Lines of at most `width` columns (except paths and commands), ending in a newline. */
 export function writeTerminal(page: Page, options: TerminalOptions = PLAIN): string {
   const width = Math.max(WIDTH_MIN, options.width);
-  const paint = painter(options.color);
+  const paint = painter(options.color, options.introducer);
   // A leading table is an excerpt of the tables in the details, unless it is marked as whole.
   const hasTables = blocksOf(page.blocks, 'table').some(({ section }) => section !== undefined);
   const leading = leadingBlocks(page.blocks).filter(

@@ -17,8 +17,12 @@ export function table(titles: readonly string[], lines: readonly (readonly Field
 
 export const line = (fields: readonly Field[]): string => `${fields.map(field).join(',')}\n`;
 
-/** A cell, quoted if necessary. */
+/** What a spreadsheet would evaluate, by OWASP's page on CSV injection. A signed number is no formula. */
+const FORMULA = /^(?![+-][\d.]+(?:e[+-]?\d+)?$)(?:[\t\r\n]|\s*[=+\-@＝＋－＠])/;
+
+/** A cell, quoted if necessary. An apostrophe marks text that looks like a formula. */
 function field(value: Field): string {
   if (typeof value !== 'string') return String(value ?? '');
-  return /[",\n\r]/.test(value) ? `"${value.replace(/"/g, '""')}"` : value;
+  const text = FORMULA.test(value) ? `'${value}` : value;
+  return /[",\n\r]/.test(text) ? `"${text.replace(/"/g, '""')}"` : text;
 }

@@ -33,6 +33,10 @@ const forbids =
   ({ text }: Source) =>
     code(text).match(pattern)?.[0];
 
+/** The build, and the modules that write only to their own temporary folders and caches. */
+const PRIVATE_WRITERS =
+  /^src\/host\/(postgres\/|programs\/|fleet\/(modules|worker)|files\/code-cache|cli\/cache\/future)/;
+
 const CONVENTIONS: readonly Convention[] = [
   {
     name: 'pure code uses neither the wall clock nor unseeded randomness',
@@ -62,6 +66,23 @@ const CONVENTIONS: readonly Convention[] = [
     applies: isPure,
     violation: forbids(/(\.\w+|^ {2}(private|readonly) .*) = (function\b|(\([^()]*\)(: \w+)?|\w+) =>)/m),
     bad: { path: 'src/sim/world/x.ts', text: 'this.next = (at) => at + 1;' },
+  },
+  {
+    name: 'only files/write changes files where users keep theirs',
+    applies: (path) =>
+      isCode(path) && !path.startsWith('src/host/files/write/') && !PRIVATE_WRITERS.test(path),
+    violation: forbids(
+      /\b(writeFile|appendFile|copyFile|cp|rename|rm|rmdir|unlink|truncate|symlink)Sync\b|createWriteStream|fs\/promises/,
+    ),
+    bad: { path: 'src/host/cli/x.ts', text: 'rmSync(folder, { recursive: true });' },
+  },
+  {
+    name: 'commands print through files/terminal, which replaces control characters',
+    applies: (path) =>
+      isCode(path) &&
+      !/^src\/host\/(files\/terminal|cli\/(progress|node-version)|mcp\/messages)\.ts$/.test(path),
+    violation: forbids(/process\.std(out|err)\.write/),
+    bad: { path: 'src/host/cli/x.ts', text: 'process.stdout.write(name);' },
   },
   {
     name: 'no any, no enums, no default exports',

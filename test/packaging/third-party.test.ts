@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { checkOptional, OPTIONAL_PACKAGES } from '../../src/host/files/optional-packages.js';
-import { writeFile } from '../../src/host/files/read-write.js';
+import { writeFile } from '../../src/host/files/write/file.js';
 import { read } from '../support/links.js';
 import { ROOT } from '../support/repository.js';
 

@@ -12,11 +12,10 @@ import { axisOf } from '../../experiment/search/size/axis.js';
 import { labelsOf } from '../../experiment/search/sweep.js';
 import { assumptionsOf } from '../../scenario/assumptions.js';
 import { currencyIn } from '../../scenario/price.js';
-import { tryFolder } from '../files/read-write.js';
-import { version } from '../files/version.js';
 import { EXIT, UsageError } from './exit.js';
 import { createOutput } from './output.js';
-import { hashOf, homeOf, type OutputOptions, originOf, withReport } from './results.js';
+import { openResultFolders } from './result-folders.js';
+import { homeOf, type OutputOptions, originOf, withReport } from './results.js';
 import { exitUnlessInterrupted, type RunnerOptions, stopCause, withRunner } from './runner.js';
 import { readVaried } from './sizing.js';
 import { listIn } from './varied-values.js';
@@ -44,8 +43,7 @@ export async function sizeSeveral(
   if (unused !== undefined) throw new UsageError(`--${unused} applies only to a search with one --vary`);
   const plan = request.pods === undefined ? undefined : planPods(source, fixed, request.pods);
   const axes = plan?.axes ?? axesOf(search, varied);
-  const home = homeOf(options.out, source.file);
-  tryFolder(home);
+  using folders = openResultFolders(homeOf(options.out, source.file), [source], options);
   const found = await withRunner(options, async (host) => {
     const runner = withBudget(host, budgetOf(loaded.scenario));
     const whole = { ...search, axes, varied, plan };
@@ -60,7 +58,7 @@ export async function sizeSeveral(
   );
   await createOutput(options).finish({
     result,
-    place: { home, name: `size-${hashOf([version(), source.sources(), result.rerun])}` },
+    place: folders.of('size', varied),
     text: cheapestSummary,
     contents: () =>
       withReport(new Map([['rows.csv', sizingCsv(result)]]), options, (of) =>

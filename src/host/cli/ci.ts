@@ -3,16 +3,35 @@
  *
  * Workflow commands go to stderr, which GitHub reads too, so that stdout contains only the result.
  */
-import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+
+import { existsSync, readFileSync } from 'node:fs';
 import { annotationsOf } from '../../../reports/pages/ci/annotations.js';
 import { junitOf } from '../../../reports/pages/ci/junit.js';
 import { stepSummaryOf } from '../../../reports/pages/ci/step-summary.js';
 import type { Suite } from '../../../reports/pages/ci/suite.js';
-import { writeFile } from '../files/read-write.js';
+import { printError } from '../files/terminal.js';
+import { appendFile, checkReplaceable, type Replacing, writeFile } from '../files/write/file.js';
+import { UsageError } from './exit.js';
 
 export interface CiOptions {
   /** Path of the JUnit file. */
   readonly junit?: string;
+  readonly force?: boolean;
+}
+
+const replacingOf = ({ force = false }: CiOptions): Replacing => ({
+  own: /^<\?xml [^>]*>\s*<testsuites name="foretell"/,
+  force,
+});
+
+/** Refuses a JUnit file that could not be written, before the runs begin. */
+export function checkCiOptions(options: CiOptions): void {
+  const { junit } = options;
+  if (junit === undefined) return;
+  // In `--junit *.yaml`, the option takes the first scenario.
+  if (/\.ya?ml$/i.test(junit))
+    throw new UsageError(`--junit ${junit}: expected the XML file to write, as in --junit results.xml`);
+  checkReplaceable(junit, replacingOf(options));
 }
 
 /** Reads a scenario file so that CI annotations can refer to its line numbers. */
@@ -20,10 +39,10 @@ export const sourceOf = (file: string): string | undefined =>
   existsSync(file) ? readFileSync(file, 'utf8') : undefined;
 
 /** Writes the JUnit file if requested, and adds annotations and a step summary when running in GitHub Actions. */
-export function reportToCi(suites: readonly Suite[], { junit }: CiOptions): void {
-  if (junit !== undefined) writeFile(junit, junitOf(suites));
+export function reportToCi(suites: readonly Suite[], options: CiOptions): void {
+  if (options.junit !== undefined) writeFile(options.junit, junitOf(suites), replacingOf(options));
   if (suites.length === 0 || process.env.GITHUB_ACTIONS !== 'true') return;
-  process.stderr.write(annotationsOf(suites));
+  printError(annotationsOf(suites));
   const summary = process.env.GITHUB_STEP_SUMMARY;
-  if (summary) appendFileSync(summary, stepSummaryOf(suites));
+  if (summary) appendFile(summary, stepSummaryOf(suites));
 }

@@ -19,12 +19,12 @@ import { inWords, subjectInWords } from '../../scenario/expectations/words.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { LoadedScenario, ScenarioFile } from '../../scenario/source.js';
 import { faultList } from '../../sim/faults/index.js';
-import { tryFolder } from '../files/read-write.js';
 import { openScenario } from '../files/scenario-file.js';
 import { planLimit } from './commands/limit.js';
 import { EXIT } from './exit.js';
 import { createOutput, type Version } from './output.js';
-import { type OutputOptions, withReport } from './results.js';
+import { takeDocumentFolder } from './result-folders.js';
+import { type OutputOptions, RESULT_FILE, withReport } from './results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from './runner.js';
 import { settingsOf } from './settings.js';
 import { LIMIT_DEFAULTS } from './shared-options.js';
@@ -36,6 +36,7 @@ export interface DesignOptions
   readonly title?: string;
   readonly set?: readonly string[];
   readonly advice: boolean;
+  readonly force?: boolean;
 }
 
 type Parts = Pick<DesignResult, 'limit' | 'failureModes' | 'missedAnyway' | 'missing'>;
@@ -49,7 +50,7 @@ export async function reportDesign(file: string, options: DesignOptions): Promis
   const source = openScenario(file);
   const settings = settingsOf(options.set);
   const loaded = await source.load(settings);
-  tryFolder(out);
+  using place = takeDocumentFolder(options, [RESULT_FILE]);
   const output = createOutput(options);
   const objectives = objectivesIn(source, loaded, settings);
   const versionOf = (ran: Concluded, parts: Parts): Version<DesignResult> => {
@@ -61,7 +62,7 @@ export async function reportDesign(file: string, options: DesignOptions): Promis
           assumptions: assumptionsOf({ ...loaded, scenario: ran.scenario }),
         }),
       );
-    return { result, place: { home: out }, text: designSummarySoFar, contents };
+    return { result, place, text: designSummarySoFar, contents };
   };
   const unknown = { missing: loadOf(loaded.scenario) ? ['the capacity'] : [] };
   const partsOf = (capacity: Capacity, modes: Omit<Parts, 'limit'> = NO_MODES): Parts => ({

@@ -3,7 +3,7 @@
 import type { Suite } from '../../../reports/pages/ci/suite.js';
 import type { Verdict } from '../../analysis/verdict.js';
 import type { Runner } from '../../experiment/run/runs.js';
-import { type CiOptions, reportToCi } from './ci.js';
+import { type CiOptions, checkCiOptions, reportToCi } from './ci.js';
 import { EXIT } from './exit.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from './runner.js';
 import { mistakeOf } from './user-errors.js';
@@ -23,6 +23,7 @@ export const eachFile = (
   one: (file: string, runner: Runner, first: boolean) => Promise<FileOutcome | undefined>,
 ): Promise<number> =>
   withRunner(options, async (runner) => {
+    checkCiOptions(options);
     const all: FileOutcome[] = [];
     let bad = false;
     for (const file of files) {

@@ -10,7 +10,7 @@ import { inspect } from 'node:util';
 import type { Point } from '../../experiment/run/job.js';
 import type { Executor, Outcome } from '../../experiment/run/runs.js';
 import { withoutKeywords } from '../../language/outside.js';
-import { writeFile } from '../files/read-write.js';
+import { writeFile } from '../files/write/file.js';
 import { packModules } from '../fleet/modules.js';
 import { packOutcomes, unpackOutcomes } from '../fleet/packet.js';
 
@@ -35,7 +35,8 @@ export function withJournal(fleet: Executor, folder: string, context: unknown): 
     const kept = read(path, seed);
     if (kept !== undefined) return kept;
     const outcome = await fleet.run(job, isOver);
-    if (outcome.kind !== 'lost') writeFile(path, packOutcomes({ outcomes: [outcome], took: 0 }));
+    if (outcome.kind !== 'lost')
+      writeFile(path, packOutcomes({ outcomes: [outcome], took: 0 }), { force: true });
     return outcome;
   };
   return Object.assign(Object.create(fleet), { run });

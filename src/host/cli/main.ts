@@ -1,6 +1,7 @@
 /** The `foretell` command: parses arguments and sets the exit code. */
 import './node-version.js'; // must be first
 import { CommanderError } from 'commander';
+import { printError } from '../files/terminal.js';
 import { EXIT } from './exit.js';
 import { withDeclaredSpellings } from './option-spellings.js';
 import { program } from './program.js';
@@ -10,18 +11,16 @@ function failed(error: unknown): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.pass : EXIT.usage;
   const mistake = mistakeOf(error, program.args.at(1));
   if (mistake !== undefined) {
-    process.stderr.write(`foretell: ${mistake}\n`);
+    printError(`foretell: ${mistake}\n`);
     return EXIT.usage;
   }
   const { syscall, code } = error as NodeJS.ErrnoException;
   if (syscall === 'write' && code !== undefined) {
-    process.stderr.write(`foretell: the output cannot be written: ${code}\n`);
+    printError(`foretell: the output cannot be written: ${code}\n`);
     return EXIT.usage;
   }
   const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);
-  process.stderr.write(
-    `foretell: internal error; please report this bug with the scenario and the seed.\n${stack}\n`,
-  );
+  printError(`foretell: internal error; please report this bug with the scenario and the seed.\n${stack}\n`);
   return EXIT.bug;
 }
 

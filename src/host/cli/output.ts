@@ -5,7 +5,6 @@
  * reader expects one document.
  */
 
-import { rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Block } from '../../../reports/pages/page.js';
 import type { TerminalOptions } from '../../../reports/pages/terminal.js';
@@ -13,11 +12,13 @@ import { createTranscript, type Stage } from '../../../reports/pages/transcript.
 import type { Advised } from '../../analysis/results/advice.js';
 import { isConfined } from '../files/confinement.js';
 import { pasteable } from '../files/pasteable.js';
-import { pointTo, replaceFile, writeFile } from '../files/read-write.js';
+import { INTRODUCER, printJson, printText } from '../files/terminal.js';
+import type { Contents } from '../files/write/folder.js';
 import { send } from '../mcp/messages.js';
 import { eraseProgress } from './progress.js';
 import { published } from './published.js';
-import { type Contents, namedFiles, type OutputOptions, type Place } from './results.js';
+import type { Place } from './result-folders.js';
+import { namedFiles, type OutputOptions, RESULT_FILE } from './results.js';
 import { wasCutShort } from './runner.js';
 
 type Result = { readonly files: Readonly<Record<string, string>> };
@@ -82,23 +83,27 @@ export function createOutput(
   };
 }
 
-/** Returns a function that writes a result and points `latest` to it. A version in another folder replaces the earlier one. */
+/** Returns a function that writes a result. A version in another folder replaces the earlier one. */
 function createSaver() {
-  let earlier: string | undefined;
+  let earlier: Place | undefined;
   let named: ReturnType<typeof namedFiles> = [];
-  return <R extends Result>({ result, place: { home, name }, replays }: Version<R>, contents?: Contents) => {
-    const folder = join(home, name ?? '');
+  return <R extends Result>({ result, place, replays }: Version<R>, contents?: Contents) => {
     try {
       const all = new Map([...(replays ?? []), ...(contents ?? [])]);
-      for (const [path, content] of all) writeFile(join(folder, path), content);
       if (contents) named = namedFiles(all);
-      const paths = [...named, ['result', 'result.json'] as const];
-      const files = Object.fromEntries(paths.map(([what, path]) => [what, relative('', join(folder, path))]));
+      const paths = [...named, ['result', RESULT_FILE] as const];
+      const files = Object.fromEntries(
+        paths.map(([what, path]) => [what, relative('', join(place.path, path))]),
+      );
       const saved: R = { ...result, files };
-      replaceFile(join(folder, 'result.json'), `${JSON.stringify(published(saved), null, 1)}\n`);
-      if (name !== undefined && folder !== earlier) pointTo(join(home, 'latest'), name);
-      if (earlier !== undefined && folder !== earlier) rmSync(earlier, { recursive: true, force: true });
-      earlier = folder;
+      all.set(RESULT_FILE, `${JSON.stringify(published(saved), null, 1)}\n`);
+      if (contents) place.replace(all);
+      else place.add(all);
+      if (place !== earlier) {
+        place.announce?.();
+        earlier?.replace(new Map());
+      }
+      earlier = place;
       return { saved };
     } catch (problem) {
       return { saved: result, problem };
@@ -118,7 +123,6 @@ export function print<R extends object>(result: R, text: Text<R>, json = false):
   }
   const color = process.stdout.isTTY === true && process.env.NO_COLOR === undefined;
   eraseProgress();
-  process.stdout.write(
-    json ? `${JSON.stringify(published(result))}\n` : pasteable(text(result, { width: 80, color })),
-  );
+  if (json) printJson(published(result));
+  else printText(pasteable(text(result, { width: 80, color, introducer: INTRODUCER })));
 }

@@ -1,4 +1,5 @@
 /** Embeds a scenario in the interactive page of `foretell open`, and opens files in the browser. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -14,6 +15,7 @@ import {
   type PackedFile,
   type ScenarioFile,
 } from '../../scenario/source.js';
+import { printError } from '../files/terminal.js';
 import { inPackage, version } from '../files/version.js';
 import type { Opened } from '../page/messages.js';
 import { UsageError } from './exit.js';
@@ -102,6 +104,6 @@ export async function browse(path: string): Promise<void> {
     detached: true,
     stdio: 'ignore',
   })
-    .on('error', () => process.stderr.write(`no browser could be started; open ${href}\n`))
+    .on('error', () => printError(`no browser could be started; open ${href}\n`))
     .unref();
 }

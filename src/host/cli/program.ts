@@ -6,6 +6,7 @@
 
 import { Command, Option } from 'commander';
 import { TIME_UNITS } from '../../analysis/history/times.js';
+import { COMMANDER_OUTPUT } from '../files/terminal.js';
 import { version } from '../files/version.js';
 import { HELP_LAYOUT } from './help.js';
 import {
@@ -23,6 +24,7 @@ import {
   calibrates,
   common,
   estimates,
+  force,
   history,
   JOBS_MAX,
   junit,
@@ -49,6 +51,7 @@ export const program = new Command('foretell')
   .version(version())
   .showHelpAfterError('(run foretell --help for a list of commands)')
   .configureHelp(HELP_LAYOUT)
+  .configureOutput(COMMANDER_OUTPUT)
   .addHelpText(
     'after',
     '\nTo start:\n  foretell new my-design.yaml\n  foretell run my-design.yaml\n\nExit codes: 0 PASS, 1 FAIL, 2 INCONCLUSIVE, 64 error in the command or a file,\n70 internal error, 130 interrupted.',
@@ -70,6 +73,7 @@ runs(program.command('run'), 'the file’s runs, or until the bounds are decided
   .option('--spans', 'export traces of the reported run as OTLP JSON and as Perfetto trace events')
   .option('--open', 'also write the interactive page of foretell open, and open the report')
   .addOption(junit())
+  .addOption(force('the JUnit file'))
   .action(lazily(async () => (await import('./commands/run.js')).run));
 
 program
@@ -85,6 +89,7 @@ program
   .argument('[file]', 'scenario file (default: show a choice of templates)')
   .option('--set <path=value>', 'override a value before opening; repeatable', several('--set'))
   .option('--out <file>', 'write the page to this HTML file instead of opening it', someText('--out'))
+  .addOption(force('the HTML file'))
   .addOption(noAdvice())
   .action(lazily(async () => (await import('./commands/open.js')).open));
 
@@ -160,6 +165,7 @@ seeded(simulates(program.command('report')), 'until the verdict is decided')
     someText('--out'),
     'out/report',
   )
+  .addOption(force('a file in the folder'))
   .action(lazily(async () => (await import('./commands/report.js')).report));
 
 common(program.command('hunt'))
@@ -194,6 +200,7 @@ common(program.command('hunt'))
   )
   .option('--set <path=value>', 'override a value, such as nodes.db.count=5; repeatable', several('--set'))
   .addOption(junit())
+  .addOption(force('the JUnit file'))
   .option('--no-shrink', 'do not shrink the failing case')
   .addOption(
     new Option('--shrink-for <duration>', 'time limit for shrinking')
@@ -279,6 +286,7 @@ program
   .option('--json', 'print the result as one JSON object')
   .option('--out <folder>', 'folder for results', 'out')
   .addOption(junit())
+  .addOption(force('the JUnit file'))
   .action(lazily(async () => (await import('./commands/merge.js')).merge));
 
 program

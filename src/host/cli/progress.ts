@@ -6,6 +6,7 @@ import type { Runner } from '../../experiment/run/runs.js';
 import type { RunClock } from '../../experiment/run/simulate/clock-listener.js';
 import { formatDuration, formatRatio } from '../../kernel/format.js';
 import { isConfined } from '../files/confinement.js';
+import { harmless } from '../files/terminal.js';
 import { send } from '../mcp/messages.js';
 
 type Shown = Parameters<Runner['progress']>[0];
@@ -50,7 +51,7 @@ export function progressLine({ logProgress = false }: ProgressOptions): Progress
       const now = performance.now();
       if (now < next) return;
       next = now + (logProgress ? LOG_EVERY_MS : EVERY_MS);
-      const line = `${withoutFolder(path)}: ${text()}`;
+      const line = harmless(`${withoutFolder(path)}: ${text()}`);
       // Truncate the line to the terminal's width, because a wrapped line cannot be erased.
       stderr.write(logProgress ? `${line}\n` : `${WIPE}${line.slice(1 - (stderr.columns || Infinity))}`);
       isLineShown = !logProgress;

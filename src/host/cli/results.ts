@@ -16,12 +16,11 @@ import { datasetsIn } from '../../scenario/family.js';
 import type { LoadedScenario, ScenarioFile } from '../../scenario/source.js';
 import { otlpJson } from '../../sim/spans/otlp.js';
 import { traceEventsJson } from '../../sim/spans/trace-events.js';
-import type { Content } from '../files/read-write.js';
+import type { Contents } from '../files/write/folder.js';
 import type { RunnerOptions } from './runner.js';
 import { settingsOf } from './settings.js';
 
-/** Contents of files, by path in the folder. */
-export type Contents = Map<string, Content>;
+export const RESULT_FILE = 'result.json';
 
 /** Lists the keys that the result's `files` field can have, each with the name of its file. */
 const named = (contents: Contents): readonly (readonly [key: string, path: string])[] => [
@@ -57,13 +56,6 @@ export interface OutputOptions {
   readonly out: string;
   readonly report: boolean;
   readonly png?: boolean;
-}
-
-export interface Place {
-  /** Folder for all results of this scenario. */
-  readonly home: string;
-  /** Name of this result's folder. Without one, the files are written to `home` itself. */
-  readonly name?: string;
 }
 
 /** Adds the report's files, if requested. */

@@ -5,14 +5,15 @@
  * exits immediately.
  */
 
-import { rmSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
 import type { Verdict } from '../../analysis/verdict.js';
 import type { RunOptions } from '../../experiment/run/job.js';
 import type { Executor, Runner } from '../../experiment/run/runs.js';
 import { createInProcess } from '../executors/in-process.js';
 import { createThreads } from '../executors/threads.js';
+import { printError } from '../files/terminal.js';
 import { version } from '../files/version.js';
+import { removeFiles } from '../files/write/file.js';
 import { EXIT, exitOf } from './exit.js';
 import { heapGrowth } from './heap-growth.js';
 import {
@@ -26,6 +27,7 @@ import {
   progressText,
   workedOf,
 } from './progress.js';
+import { onStopSignal } from './signals.js';
 
 export interface RunnerOptions extends RunOptions, ProgressOptions {
   /** The number of concurrent runs. The default is one per core, or 1 if there are too few runs to justify threads. */
@@ -38,14 +40,12 @@ export interface RunnerOptions extends RunOptions, ProgressOptions {
   readonly for?: number | undefined;
 }
 
-function printLine(line: string): void {
+export function printLine(line: string): void {
   eraseProgress();
-  process.stderr.write(`${line}\n`);
+  printError(`${line}\n`);
 }
 
-const DUPLICATE_SIGNAL_MS = 200;
-
-/** Whether this process has received Ctrl-C. */
+/** Whether this process has received Ctrl-C or SIGTERM. */
 let interrupted = false;
 let cutShort = false;
 let isVerdictFinal = false;
@@ -103,10 +103,12 @@ export async function withRunner<T>(
   const onExit = (code: number) => {
     if (here.running === undefined) return;
     const { point, seed } = here.running;
-    process.stderr.write(`${point.name}: seed ${seed}: the run ended the process with exit code ${code}\n`);
+    printError(`${point.name}: seed ${seed}: the run ended the process with exit code ${code}\n`);
     process.exitCode = EXIT.inconclusive;
   };
-  process.on('SIGINT', onInterrupt);
+  using _listening = onStopSignal(() => {
+    interrupted = true;
+  });
   process.on('exit', onExit);
   try {
     const result = await use({
@@ -143,7 +145,7 @@ export async function withRunner<T>(
         return () => !noted(performance.now() >= until);
       },
     });
-    if (journal !== undefined && !isStopped()) rmSync(journal, { recursive: true, force: true });
+    if (journal !== undefined && !isStopped()) removeFiles(journal, /^[0-9a-f]+$/);
     return result;
   } catch (error) {
     hasFailed = true;
@@ -151,7 +153,6 @@ export async function withRunner<T>(
   } finally {
     await others?.end();
     await threads.end();
-    process.off('SIGINT', onInterrupt);
     process.off('exit', onExit);
   }
 }
@@ -193,12 +194,4 @@ function progressOn(
       end: line.end,
     };
   };
-}
-
-function onInterrupt(): void {
-  interrupted = true;
-  // Under npx, one Ctrl-C arrives twice: from the terminal and from npm. Wait for the duplicate, and discard it.
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, DUPLICATE_SIGNAL_MS);
-  // Without a handler, the second Ctrl-C ends the process even while this thread is busy.
-  process.off('SIGINT', onInterrupt);
 }

@@ -145,6 +145,10 @@ export function junit(): Option {
   return new Option('--junit <file>', 'also write the results as JUnit XML, for CI systems');
 }
 
+export function force(what: string): Option {
+  return new Option('--force', `replace ${what} even if Foretell did not write it`);
+}
+
 export function untilCi(): Option {
   const description =
     'add runs until the 95% confidence interval of every mean latency is within this share of the mean, such as 1%; --runs then sets the maximum (default: 1000)';

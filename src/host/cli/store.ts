@@ -5,11 +5,11 @@
  * Each point is written immediately. If the process is killed, only points in progress are lost, and an incomplete last line
  * is detected.
  */
-import { appendFileSync, closeSync, existsSync, openSync, readSync, statSync, truncateSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
 import type { SweepParameter, SweepPoint } from '../../analysis/results/sweep.js';
 import { indexOf, sizeOf } from '../../experiment/search/sweep/grid.js';
 import type { PointStore } from '../../experiment/search/sweep/run.js';
-import { writeFile } from '../files/read-write.js';
+import { appendFile, truncateFile, writeFile } from '../files/write/file.js';
 import { UsageError } from './exit.js';
 import { published } from './published.js';
 
@@ -23,7 +23,7 @@ const NEWLINE = 10;
 
 /** @param resume whether to keep the points that are already in the file */
 export function openStore(path: string, resume: boolean, parameters: readonly SweepParameter[]): Store {
-  if (!resume || !existsSync(path)) writeFile(path, '');
+  if (!resume || !existsSync(path)) writeFile(path, '', { own: /^\{"/ });
   const offsets = new Float64Array(sizeOf(parameters));
   /** Bytes of each point's line; 0 if the point is missing. */
   const lengths = new Uint32Array(offsets.length);
@@ -42,7 +42,7 @@ export function openStore(path: string, resume: boolean, parameters: readonly Sw
     end += line.length;
   }
   dropped ||= statSync(path).size > end;
-  truncateSync(path, end);
+  truncateFile(path, end);
   return {
     dropped,
     get size() {
@@ -51,11 +51,7 @@ export function openStore(path: string, resume: boolean, parameters: readonly Sw
     has: (index) => lengths[index] !== 0,
     add(point) {
       const line = Buffer.from(`${JSON.stringify(published(point))}\n`);
-      try {
-        appendFileSync(path, line);
-      } catch (error) {
-        throw new UsageError(`${path}: cannot be written: ${(error as { code?: string }).code}`);
-      }
+      appendFile(path, line);
       note(point, line);
       end += line.length;
     },

@@ -1,7 +1,6 @@
 /** `foretell replay --trace`: prints the log of a run. */
 
 import { writeSync } from 'node:fs';
-import { printable } from '../../../reports/pages/printable.js';
 import { formatInstant } from '../../analysis/format.js';
 import { writeLog } from '../../experiment/explain/chain/log.js';
 import type { Runner } from '../../experiment/run/runs.js';
@@ -12,6 +11,7 @@ import type { Instant } from '../../kernel/time.js';
 import { didYouMean } from '../../language/suggest.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { openScenario } from '../files/scenario-file.js';
+import { harmless } from '../files/terminal.js';
 import { UsageError } from './exit.js';
 
 export interface TraceOptions {
@@ -58,7 +58,7 @@ export async function printTrace(file: string, options: TraceOptions, runner: Ru
     { ...runner.options, seed },
     { nodes, keys, from, to },
     (line) => {
-      chunk += `${printable(line)}\n`;
+      chunk += `${harmless(line)}\n`;
       return chunk.length < CHUNK || flush();
     },
   );

@@ -1,10 +1,11 @@
 /** Executes runs one after the other in this thread. */
+
 import { setImmediate } from 'node:timers/promises';
-import { type Context, createContext, runInContext } from 'node:vm';
 import type { RunOptions } from '../../experiment/run/job.js';
 import { dropped, type Executor, type Job } from '../../experiment/run/runs.js';
 import { withClockListener } from '../../experiment/run/simulate/clock-listener.js';
 import { runJob } from '../../experiment/run-one.js';
+import { ABANDONED, interruptible, readyToInterrupt } from './interruptible.js';
 import { throttled } from './throttled.js';
 
 export interface InProcess extends Executor {
@@ -24,8 +25,6 @@ export interface RunWatcher {
 const SHORT_RUN_MS = 200;
 /** An event of the compiled tier counts as this share of one of the general engine. */
 const COMPILED_COST = 0.25;
-
-const ABANDONED = Symbol('the run was abandoned');
 
 export function createInProcess(options: RunOptions, watcher?: RunWatcher): InProcess {
   let lastPoint: Job['point'] | undefined;
@@ -78,30 +77,4 @@ export function createInProcess(options: RunOptions, watcher?: RunWatcher): InPr
     },
     async end() {},
   };
-}
-
-let context: Context | undefined;
-
-/**
- * An interruptible run suspends the signal handlers, and Node.js then discards a signal that has arrived since its event
- * loop last polled. Nothing that takes time may therefore come between this function and the run.
- */
-async function readyToInterrupt(): Promise<void> {
-  context ??= createContext();
-  // The first turn may end without a poll, if it began during one.
-  await setImmediate();
-  await setImmediate();
-}
-
-/** Abandons the work on Ctrl-C. An ordinary signal handler would not be called until the work returns. */
-function interruptible<T>(work: () => T): T {
-  context!.work = work;
-  try {
-    return runInContext('work()', context!, { breakOnSigint: true, displayErrors: false });
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException | undefined)?.code !== 'ERR_SCRIPT_EXECUTION_INTERRUPTED')
-      throw error;
-    process.emit('SIGINT', 'SIGINT'); // Node.js has withheld the signal from the handlers
-    throw ABANDONED;
-  }
 }

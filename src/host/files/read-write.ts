@@ -1,20 +1,8 @@
-/** Reads and writes files named by users, with errors that say what to do. */
-import {
-  appendFileSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  type Stats,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+/** Reads files named by users, with errors that say what to do. */
+import { existsSync, readdirSync, readFileSync, type Stats, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { UsageError } from '../../kernel/thrown.js';
-import { checkReadable, checkWritable } from './confinement.js';
+import { checkReadable } from './confinement.js';
 
 /** Reads a text file of at most `limit` bytes. */
 export const readText = (path: string, limit: number): string => readBytes(path, limit).toString('utf8');
@@ -44,90 +32,13 @@ export function readBytes(path: string, limit: number): Buffer {
   }
 }
 
-/** The content of a file. A long text can be an iterable of parts. */
-export type Content = string | Uint8Array | Iterable<string>;
-
-/** Writes a file, and creates its folders. */
-export function writeFile(path: string, content: Content): void {
-  checkWritable(path);
-  try {
-    makeFolder(dirname(path));
-    if (typeof content === 'string' || content instanceof Uint8Array) writeFileSync(path, content);
-    else writeParts(path, content);
-  } catch (error) {
-    throw new UsageError(`${path}: cannot be written: ${reason(error)}`);
-  }
-}
-
-/** Like {@link writeFile}, but neither a reader nor the end of the process finds the file half written. */
-export function replaceFile(path: string, text: string): void {
-  const draft = `${path}.${process.pid}`;
-  checkWritable(path);
-  try {
-    makeFolder(dirname(path));
-    rmSync(draft, { force: true });
-    writeFileSync(draft, text, { flag: 'wx' });
-    renameSync(draft, path);
-  } catch (error) {
-    if (existsSync(draft)) rmSync(draft);
-    throw new UsageError(`${path}: cannot be written: ${reason(error)}`);
-  }
-}
-
-/** The number of characters to buffer before each write. */
-const BLOCK = 2 ** 16;
-
-function writeParts(path: string, parts: Iterable<string>): void {
-  writeFileSync(path, '');
-  let block = '';
-  for (const part of parts) {
-    block += part;
-    if (block.length < BLOCK) continue;
-    appendFileSync(path, block);
-    block = '';
-  }
-  appendFileSync(path, block);
-}
-
-/** Creates a folder if necessary and checks that it is writable, before a long run starts. */
-export function tryFolder(folder: string): void {
-  const probe = join(folder, `.foretell-${process.pid}`);
-  writeFile(probe, '');
-  rmSync(probe, { force: true });
-}
-
-/** Creates a folder and its parents. Node's `recursive` option is avoided, because it hangs on paths below /proc. */
-function makeFolder(path: string): void {
-  if (existsSync(path)) return;
-  if (dirname(path) !== path) makeFolder(dirname(path));
-  try {
-    mkdirSync(path);
-  } catch (error) {
-    if ((error as { code?: string }).code !== 'EEXIST') throw error; // created by another process meanwhile
-  }
-}
-
-/** Creates or replaces the link `link` to `target` in the same folder. */
-export function pointTo(link: string, target: string): void {
-  checkWritable(dirname(link));
-  try {
-    rmSync(link, { force: true, recursive: true });
-  } catch (error) {
-    throw new UsageError(`${link}: cannot be replaced: ${reason(error)}`);
-  }
-  try {
-    symlinkSync(target, link, 'dir');
-  } catch {
-    writeFile(link, `${target}\n`); // fall back to a text file if symbolic links are not supported
-  }
-}
-
 /** Describes a file system error in plain words. */
 export function reason(error: unknown): string {
   const code = (error as { code?: string }).code;
   if (code === 'ENOENT') return 'there is no such file';
   if (code === 'EACCES' || code === 'EPERM') return 'permission denied';
   if (code === 'ENOSPC') return 'the disk is full';
+  if (code === 'EFBIG') return 'the file exceeds the size that the system allows';
   if (code === 'EROFS') return 'the file system is read-only';
   if (code === 'ENOTDIR' || code === 'EEXIST') return 'a component of the path is a file, not a folder';
   return code ?? String(error);

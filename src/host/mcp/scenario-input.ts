@@ -5,8 +5,8 @@ import * as z from 'zod';
 import type { ValidationResult } from '../../analysis/results/command-results.js';
 import { UsageError } from '../../kernel/thrown.js';
 import { hashOf } from '../cli/results.js';
-import { writeFile } from '../files/read-write.js';
 import { inPackage } from '../files/version.js';
+import { writeFile } from '../files/write/file.js';
 import { runCommand } from './child.js';
 
 /** The prefix that distinguishes the ids of the package's examples from the user's files. */

@@ -2,11 +2,12 @@
  * The parts of Node that programs can use unchanged, because they are synchronous and depend only on their arguments.
  * The runtime copies their results into its context.
  */
+
 import assert from 'node:assert';
 import { isAscii, isUtf8 } from 'node:buffer';
 import { createHash, createHmac } from 'node:crypto';
 import { STATUS_CODES } from 'node:http';
-import { createRequire, isBuiltin } from 'node:module';
+import { isBuiltin } from 'node:module';
 import { isIP, isIPv4, isIPv6 } from 'node:net';
 import { posix } from 'node:path';
 import querystring from 'node:querystring';
@@ -17,6 +18,7 @@ import { methods } from 'http-parser-js';
 import { deflate, deflateRaw, gzip } from 'pako';
 import { put } from '../../kernel/collect.js';
 import { pow } from '../../kernel/math/pow.js';
+import { quietBuiltin } from '../files/quiet-builtin.js';
 import { bytesOf, dateOf, parserOf } from './http/wire.js';
 
 const URLS_MAX = 10_000;
@@ -84,16 +86,7 @@ export const native = {
 type Shape = Readonly<Record<string, unknown>>;
 const shapes = new Map<string, Shape>();
 
-/** A deprecated or experimental module prints a warning when it is loaded, although the program gets only stubs of it. */
-function describe(name: string): Shape {
-  const { emitWarning } = process;
-  process.emitWarning = () => {};
-  try {
-    return JSON.parse(JSON.stringify(shapeOf(createRequire(import.meta.url)(`node:${name}`), 0)));
-  } finally {
-    process.emitWarning = emitWarning;
-  }
-}
+const describe = (name: string): Shape => JSON.parse(JSON.stringify(shapeOf(quietBuiltin(name), 0)));
 
 function shapeOf(value: unknown, depth: number): unknown {
   if (depth > 0 && (typeof value === 'function' || depth > 2)) return null;

@@ -4,6 +4,7 @@
  * Files are written to a folder in `out`.
  */
 
+import { hash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { CaseSize } from '../../analysis/results/hunt.js';
@@ -14,9 +15,11 @@ import { combineDigests } from '../../kernel/digest.js';
 import { quoted } from '../../kernel/text.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { modelPathFrom } from '../files/model-files.js';
-import { writeFile } from '../files/read-write.js';
 import { version } from '../files/version.js';
+import { takeFreeFolder } from '../files/write/folder.js';
 import type { Loaded } from './load.js';
+
+const MINIMAL = 'minimal.yaml';
 
 /** A failing case, and its minimal form. */
 export interface Shrunk {
@@ -48,8 +51,6 @@ export function writeMinimal(loaded: Loaded, shrunk: Shrunk, out: string, foundB
   const again = after.failures.find((each) => each.signature === signature);
   const sizes = { before: sizeOf(drawn.scenario, drawn.outcome), after: sizeOf(smallest, after) };
   const name = basename(file).replace(/\.ya?ml$/, '');
-  const folder = join(out, name, `property-${digest.slice(0, 8)}`);
-  const path = relative('', join(folder, 'minimal.yaml'));
   const minimal = {
     ...sizes,
     seed: drawn.scenario.seed,
@@ -61,9 +62,12 @@ export function writeMinimal(loaded: Loaded, shrunk: Shrunk, out: string, foundB
     faults: smallest.faults.map(({ text }) => text),
     ...designChanges(stated, smallest, models),
   };
-  const modelPath = (model: string) => modelPathFrom(folder, file, model);
+  const modelPath = (model: string) => modelPathFrom(join(out, name, 'property'), file, model);
   const about = { foundBy, version: version(), signature, modelPath };
-  writeFile(path, minimalText({ scenario: smallest, minimal }, models, about));
+  const text = minimalText({ scenario: smallest, minimal }, models, about);
+  using folder = takeFreeFolder(join(out, name, `property-${hash('sha256', text).slice(0, 12)}`), MINIMAL);
+  folder.add(new Map([[MINIMAL, text]]));
+  const path = relative('', join(folder.path, MINIMAL));
   const own = smallest.nodes.filter(({ model }) => model.startsWith('.'));
   const found = own.every(({ model }) => existsSync(resolve(dirname(file), model)));
   return { ...sizes, path, replay: found ? `foretell replay ${quoted(path)}` : undefined };

@@ -45,9 +45,9 @@ test.each(['1', '2'])(
   },
 );
 
-test('Ctrl-C interrupts a long run in the main thread', async () => {
+test.each(['SIGINT', 'SIGTERM'] as const)('%s interrupts a long run in the main thread', async (signal) => {
   const child = spawn(process.execPath, [CLI, 'run', ...QUIET, ...ENDLESS], { cwd });
-  setTimeout(() => child.kill('SIGINT'), 4000);
+  setTimeout(() => child.kill(signal), 4000);
   const stdout = Buffer.concat(await child.stdout.toArray()).toString();
   expect(child.exitCode ?? (await new Promise((resolve) => child.on('exit', resolve)))).toBe(130);
   expect(JSON.parse(stdout).reasons[0].kind).toBe('shortened');

@@ -9,7 +9,7 @@ import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { Redis } from 'ioredis';
 import type { TestContext } from 'vitest';
-import { writeFile } from '../../../src/host/files/read-write.js';
+import { writeFile } from '../../../src/host/files/write/file.js';
 import { buildDigest } from '../../../src/host/fleet/build.js';
 
 export const ROOT = fileURLToPath(new URL('../../..', import.meta.url));

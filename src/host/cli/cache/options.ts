@@ -1,8 +1,10 @@
 /** Options of `foretell cache` and their help. */
+
 import { Command, Option } from 'commander';
 import { POLICIES, type PolicyName } from '../../../../models/kit/eviction/index.js';
 import { wrap } from '../../../../reports/pages/terminal-text.js';
 import { parseQuantity, type QuantityKind } from '../../../language/quantity.js';
+import { COMMANDER_OUTPUT } from '../../files/terminal.js';
 import { type Columns, ROLES, type Stated } from '../../traces/columns.js';
 import { FORMATS } from '../../traces/requests.js';
 import { UsageError } from '../exit.js';
@@ -59,6 +61,7 @@ export function readOptions(args: readonly string[]): CacheOptions {
     )
     .configureHelp(HELP_LAYOUT)
     .addHelpText('after', MORE_HELP)
+    .configureOutput(COMMANDER_OUTPUT)
     .exitOverride()
     .argument(
       '<trace>',

@@ -1,4 +1,5 @@
 /** Replays the trace of `foretell cache` and shows progress. Stops between batches on Ctrl-C or when memory runs out. */
+
 import { totalmem } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
 import { formatCount } from '../../../analysis/format.js';
@@ -7,8 +8,9 @@ import { sumOf } from '../../../kernel/collect.js';
 import { Census } from '../../curves/census.js';
 import { type CurveOptions, Curves } from '../../curves/curves.js';
 import { needsOf } from '../../curves/point.js';
-import { EXIT, UsageError } from '../exit.js';
+import { UsageError } from '../exit.js';
 import { progressLine, timeText } from '../progress.js';
+import { onStopSignal } from '../signals.js';
 import { Future } from './future.js';
 import type { CacheOptions } from './options.js';
 import { capacitiesOf } from './sizes.js';
@@ -32,13 +34,11 @@ type Work<T> = Generator<readonly [stage: string, share: number, requests?: numb
 /** Returns `undefined` if Ctrl-C was pressed before there were any results. */
 export async function replay(source: Source, options: CacheOptions): Promise<Replayed | undefined> {
   let interrupted = false;
-  const onInterrupt = () => {
-    if (interrupted) process.exit(EXIT.interrupted);
-    interrupted = true;
-  };
   const future = options.policies.some((policy) => needsOf(policy) === 'future') ? new Future() : undefined;
   const line = progressLine(options);
-  process.on('SIGINT', onInterrupt);
+  using _listening = onStopSignal(() => {
+    interrupted = true;
+  });
   try {
     const work = passes(source, options, future);
     for (let current = '', began = 0; ;) {
@@ -57,7 +57,6 @@ export async function replay(source: Source, options: CacheOptions): Promise<Rep
       ? new UsageError(TOO_LARGE)
       : error;
   } finally {
-    process.off('SIGINT', onInterrupt);
     future?.close();
     line.end();
   }

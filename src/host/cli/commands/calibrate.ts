@@ -1,4 +1,5 @@
 /** `foretell calibrate`: compares a scenario with measurements, and fits the parameters that the user marks. */
+
 import { calibrationSummary } from '../../../../reports/pages/calibration-page.js';
 import type { CalibrationResult } from '../../../analysis/results/calibration.js';
 import { flagsText, settingText } from '../../../experiment/run/seeds.js';
@@ -6,13 +7,13 @@ import { seedsOf } from '../../../experiment/run/simulate.js';
 import type { Level } from '../../../experiment/search/calibrate/level.js';
 import { calibrateScenario } from '../../../experiment/search/calibrate/run.js';
 import { listed, quoted } from '../../../kernel/text.js';
-import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
 import { levelOf, unknownOf } from '../calibrate/arguments.js';
 import { UsageError } from '../exit.js';
 import { createOutput } from '../output.js';
-import { hashOf, homeOf, type OutputOptions, withReport } from '../results.js';
+import { openResultFolders } from '../result-folders.js';
+import { homeOf, type OutputOptions, withReport } from '../results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
@@ -36,8 +37,7 @@ export async function calibrate(file: string, options: CalibrateOptions): Promis
   const source = openScenario(file);
   const firstValues = unknowns.map(({ path, values }) => ({ path, value: values[0]!, before: '--fit ' }));
   const { scenario } = await source.load([...settings, ...firstValues]);
-  const home = homeOf(options.out, file);
-  tryFolder(home);
+  using folders = openResultFolders(homeOf(options.out, file), [source], options);
   const warnings: string[] = [];
   const levels: Level[] = [];
   for (const text of measured) levels.push(await levelOf(text, warnings));
@@ -66,7 +66,7 @@ export async function calibrate(file: string, options: CalibrateOptions): Promis
   };
   await createOutput(options).finish({
     result,
-    place: { home, name: `calibrate-${hashOf([result])}` },
+    place: folders.of('calibrate', result),
     text: calibrationSummary,
     contents: () => withReport(new Map(), options, (of) => of.renderCalibration(result, options)),
   });

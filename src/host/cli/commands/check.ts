@@ -4,6 +4,7 @@ import { type ReadOptions, readHistory } from '../../../analysis/history/read-hi
 import { worst } from '../../../analysis/verdict.js';
 import type { Json } from '../../../kernel/json.js';
 import { readText } from '../../files/read-write.js';
+import { printJson, printText } from '../../files/terminal.js';
 import { checkNames, checksOf, notesOnFlags } from '../check/checks.js';
 import { type CountingFlags, checkCountingOf } from '../check/counting.js';
 import { type Requested, withExpectations } from '../check/expectations.js';
@@ -43,7 +44,8 @@ export function check(file: string, given: CheckOptions): number {
   const [only, ...others] = outputs.map(({ json }) => json);
   const json = others.length === 0 ? only : { history: file, verdict, results: [only, ...others] };
   const text = outputs.map((output) => output.text).join('\n');
-  process.stdout.write(options.json ? `${JSON.stringify(json)}\n` : text);
+  if (options.json) printJson(json);
+  else printText(text);
   return exitOf([verdict]);
 }
 

@@ -15,15 +15,14 @@ import { differenceAtEnd } from '../../../experiment/search/compare/measured-inp
 import { compareScenarios } from '../../../experiment/search/compare/run.js';
 import type { ScenarioPair } from '../../../experiment/search/compare.js';
 import { labelsOf } from '../../../experiment/search/sweep.js';
-import { combineDigests } from '../../../kernel/digest.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { withCommonTimeouts } from '../../../scenario/defaults/apply.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
-import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { exitOf, UsageError } from '../exit.js';
 import { createOutput, type Version } from '../output.js';
+import { openResultFolders } from '../result-folders.js';
 import { homeOf, type OutputOptions, originOf, scenarioNameOf, withReport } from '../results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
 import { settingsOf } from '../settings.js';
@@ -48,8 +47,11 @@ export async function compare(a: string, b: string | undefined, options: Compare
     { source: openScenario(files[1]), settings },
   ] as const;
   const loaded = comparable(await designs[0].source.load(), await designs[1].source.load(settings));
-  const home = homeOf(out, a);
-  tryFolder(home);
+  using folders = openResultFolders(
+    homeOf(out, a),
+    designs.map(({ source }) => source),
+    options,
+  );
   const [first, second] = namesOf(files, loaded, settings);
   const sides = [
     { name: first, file: files[0], settings: [], loaded: loaded[0] },
@@ -58,7 +60,7 @@ export async function compare(a: string, b: string | undefined, options: Compare
   const output = createOutput(options);
   const versionOf = (result: ComparisonResult): Version<ComparisonResult> => ({
     result,
-    place: { home, name: folderOf(result) },
+    place: folders.of(`compare-runs-${result.seeds.length}`, result.a.digest, result.b.digest),
     text: comparisonSummary,
     contents: () =>
       withReport(new Map([['rows.csv', comparisonCsv(result.rows)]]), options, (of) =>
@@ -90,9 +92,6 @@ export async function compare(a: string, b: string | undefined, options: Compare
     ? exitOf([result.a.verdict, result.b.verdict])
     : exitUnlessInterrupted(result.a.verdict, result.b.verdict, 'inconclusive');
 }
-
-const folderOf = ({ seeds, a, b }: ComparisonResult): string =>
-  `compare-runs-${seeds.length}-${combineDigests([a.digest, b.digest]).slice(0, 8)}`;
 
 /** The assumptions of both designs. An assumption that applies to only one design is marked with its letter. */
 function assumptionsOfBoth(loaded: ScenarioPair<LoadedScenario>): Assumption[] {

@@ -12,7 +12,6 @@ import { caseCommand, type HuntRequest, runHunt } from '../../../experiment/hunt
 import { hasChecks } from '../../../experiment/hunt/tracker.js';
 import type { Runner } from '../../../experiment/run/runs.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
-import { tryFolder } from '../../files/read-write.js';
 import { openForHunt } from '../../files/scenario-file.js';
 import { type CiOptions, sourceOf } from '../ci.js';
 import { eachFile } from '../each-file.js';
@@ -21,6 +20,7 @@ import { openCheckpoints } from '../hunt/checkpoint.js';
 import { type FailureOptions, reportFailures } from '../hunt/failures.js';
 import { replayCorpus } from '../hunt/regressions.js';
 import { createOutput, type Version } from '../output.js';
+import { openResultFolders } from '../result-folders.js';
 import { hashOf, homeOf, originOf, slug, withReport } from '../results.js';
 import { markVerdictFinal, type RunnerOptions } from '../runner.js';
 import { settingsOf } from '../settings.js';
@@ -61,7 +61,7 @@ async function huntFile(
       `${file}: a hunt needs a correctness expectation; add one under expect, such as linearizable(app)`,
     );
   const home = homeOf(options.out, file);
-  tryFolder(home);
+  using folders = openResultFolders(home, [source], options);
   const regressions = await replayCorpus(file, loaded, options.corpus, runner);
   const request = { ...options, settings, ...(options.runs !== undefined && { seeds: options.runs }) };
   const deadline = performance.now() + (options.for ?? Infinity);
@@ -72,19 +72,21 @@ async function huntFile(
   const { search, parts } = hunted;
   const { shard, seed = loaded.scenario.seed } = options;
   const part = shard === undefined ? '' : `-shard-${shard.index}-of-${shard.of}`;
-  const wanted = `hunt-seed-${slug(seed)}-seeds-${search.done}-${search.digest.slice(0, 8)}${part}`;
+  const label = `hunt-seed-${slug(seed)}-seeds-${search.done}${part}`;
+  const placeOf = (unfinished?: readonly string[]) =>
+    folders.of(unfinished ? `${label}-partial` : label, search.digest, regressions, unfinished);
   const sourceDigest = hashOf([source.sources(), ...parts]);
   const output = createOutput(options, first);
   if (options.shrink && search.found.length > 0)
     output.show({
       result: hunted.result(new Map(), sourceDigest),
       // The folder that is wanted may hold the shrunk result of an earlier command.
-      place: { home, name: `${wanted}-partial` },
+      place: placeOf(['found']),
       text: foundSummary(caseCommand(file, search.found[0]!.outcome.seed, request, runner.options)),
     });
-  const { name, minimals, notRepeated, replays, contents } = await reportFailures(
+  const { place, minimals, notRepeated, replays, contents } = await reportFailures(
     hunted,
-    { home, name: wanted },
+    placeOf,
     options,
     runner,
   );
@@ -97,7 +99,7 @@ async function huntFile(
   markVerdictFinal();
   const versionOf = (result: HuntResult): Version<HuntResult> => ({
     result,
-    place: { home, name },
+    place,
     text: huntSummary,
     replays,
     contents: async () =>

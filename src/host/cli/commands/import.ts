@@ -1,5 +1,5 @@
 /** `foretell import`: writes a scenario from traces, load tests and manifests. */
-import { existsSync } from 'node:fs';
+
 import { basename } from 'node:path';
 import { builtinModels } from '../../../../models/index.js';
 import { formatCount, formatDuration } from '../../../analysis/format.js';
@@ -11,7 +11,8 @@ import { formatProblems } from '../../../scenario/format-problems.js';
 import { parseScenario } from '../../builtin.js';
 import { readMeasurements } from '../../files/measurements.js';
 import { pasteable } from '../../files/pasteable.js';
-import { writeFile } from '../../files/read-write.js';
+import { printError, printText } from '../../files/terminal.js';
+import { checkReplaceable, writeFile } from '../../files/write/file.js';
 import { UsageError } from '../exit.js';
 
 type Options = Omit<ImportOptions, 'name' | 'simulate'> & { readonly out: string; readonly force?: boolean };
@@ -21,13 +22,10 @@ const LISTED_MAX = 12;
 
 export async function importFiles(
   paths: readonly string[],
-  { out: file, force, ...options }: Options,
+  { out: file, force = false, ...options }: Options,
 ): Promise<void> {
   if (!/\.ya?ml$/.test(file)) throw new UsageError(`${file}: the name of a scenario file must end in .yaml`);
-  if (existsSync(file) && force !== true)
-    throw new UsageError(
-      `${file}: the file already exists; choose another with --out, or replace it with --force`,
-    );
+  checkReplaceable(file, { force });
   const found = await readMeasurements(paths);
   const problems = Array.from(
     Map.groupBy(found.problems, ({ reason }) => reason),
@@ -37,7 +35,7 @@ export async function importFiles(
         5,
       )}: ${reason}`,
   );
-  process.stderr.write(linesOf(problems, '', Infinity));
+  printError(linesOf(problems, '', Infinity));
   const models = new Map(builtinModels.map((model) => [model.name, model]));
   const parse = (text: string) => parseScenario(text, { file, models, readFile: () => undefined });
   const simulate = (text: string) => {
@@ -47,7 +45,7 @@ export async function importFiles(
   const draft = draftOf(found, { ...options, simulate, name: basename(file).replace(/\.ya?ml$/, '') });
   const groups = draft.keys(['nodes']);
   if (groups.length === 0) {
-    process.stderr.write(linesOf(found.warnings, '', Infinity));
+    printError(linesOf(found.warnings, '', Infinity));
     throw new UsageError(`no usable trace, load test or Deployment was found in ${listed(paths, 3)}`);
   }
   const text = draft.text();
@@ -56,7 +54,7 @@ export async function importFiles(
     throw new UsageError(
       `${file} was not written, because the scenario would be invalid:\n${formatProblems(read.problems, text)}`,
     );
-  writeFile(file, text);
+  writeFile(file, text, { force });
   const width = Math.max(...Array.from(draft.unknown.values(), ({ option }) => option.length));
   const unknown = Array.from(
     draft.unknown.values(),
@@ -90,7 +88,7 @@ export async function importFiles(
     linesOf(unknown, '  '),
     `\nNext: foretell run ${file}\n`,
   ];
-  process.stdout.write(pasteable(report.join('')));
+  printText(pasteable(report.join('')));
 }
 
 function comparisonText(comparisons: readonly Comparison[]): string {

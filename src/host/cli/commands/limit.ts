@@ -1,6 +1,5 @@
 /** `foretell limit`: finds the maximum sustainable load, the bottleneck, and whether the design can collapse. */
 
-import { join } from 'node:path';
 import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { limitSummary } from '../../../../reports/pages/search-pages.js';
 import type { LimitResult } from '../../../analysis/results/limit.js';
@@ -16,12 +15,11 @@ import { loopOf } from '../../../experiment/sustaining-loop.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
 import { modelPathFrom } from '../../files/model-files.js';
-import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
-import { version } from '../../files/version.js';
 import { EXIT, UsageError } from '../exit.js';
 import { createOutput, type Version } from '../output.js';
-import { hashOf, homeOf, type OutputOptions, originOf, withReport } from '../results.js';
+import { openResultFolders } from '../result-folders.js';
+import { homeOf, type OutputOptions, originOf, withReport } from '../results.js';
 import {
   exitUnlessInterrupted,
   markVerdictFinal,
@@ -73,18 +71,17 @@ export async function planLimit(source: ScenarioFile, options: Omit<LimitOptions
 export async function limit(file: string, options: LimitOptions): Promise<number> {
   const source = openScenario(file);
   const { search } = await planLimit(source, options);
-  const home = homeOf(options.out, file);
-  tryFolder(home);
+  using folders = openResultFolders(homeOf(options.out, file), [source], options);
   const found = await withRunner(options, async (runner) => {
     const first = await search(runner);
     if (first === undefined) return undefined;
     const loaded = await source.load(first.fixed);
     const assumptions = assumptionsOf(loaded, `The search varies ${first.result.parameter.label}`);
-    const name = `limit-${hashOf([version(), source.sources(), first.result.rerun])}`;
-    const modelPath = (model: string) => modelPathFrom(join(home, name), file, model);
+    const place = folders.of('limit');
+    const modelPath = (model: string) => modelPathFrom(place.path, file, model);
     const versionOf = ({ result, replays }: Limited): Version<LimitResult> => ({
       result,
-      place: { home, name },
+      place,
       text: limitSummary,
       replays: new Map(
         Array.from(replays, ([path, each]) => [path, printElsewhere(each, loaded.models, modelPath)]),

@@ -3,6 +3,7 @@
  *
  * The shrunk failing cases of the shards are copied into the merged result folder.
  */
+
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { suiteOfHunt } from '../../../../reports/pages/ci/hunt-suite.js';
@@ -11,10 +12,12 @@ import type { FailureGroup, HuntResult } from '../../../analysis/results/hunt.js
 import { mergeHunts } from '../../../experiment/hunt/merge.js';
 import { quoted } from '../../../kernel/text.js';
 import { readText } from '../../files/read-write.js';
-import { type CiOptions, reportToCi, sourceOf } from '../ci.js';
+import type { Contents } from '../../files/write/folder.js';
+import { type CiOptions, checkCiOptions, reportToCi, sourceOf } from '../ci.js';
 import { exitOf, UsageError } from '../exit.js';
 import { createOutput } from '../output.js';
-import { type Contents, homeOf, type OutputOptions, slug } from '../results.js';
+import { openResultFolders } from '../result-folders.js';
+import { homeOf, type OutputOptions, slug } from '../results.js';
 
 export type MergeOptions = CiOptions & Pick<OutputOptions, 'json' | 'out'>;
 
@@ -28,6 +31,7 @@ interface Part {
 
 /** Returns the exit code. */
 export async function merge(paths: readonly string[], options: MergeOptions): Promise<number> {
+  checkCiOptions(options);
   const parts = paths.map(readPart);
   const merged = mergeHunts(parts.map(({ result }) => result));
   if (!merged.ok) {
@@ -39,16 +43,16 @@ export async function merge(paths: readonly string[], options: MergeOptions): Pr
   }
   const { result } = merged;
   const { first, done } = result.seeds;
-  const name = `hunt-seed-${slug(first)}-seeds-${done}-${result.digest.slice(0, 8)}-merged`;
-  const home = homeOf(options.out, result.file);
+  using folders = openResultFolders(homeOf(options.out, result.file), [], options);
+  const place = folders.of(`hunt-seed-${slug(first)}-seeds-${done}-merged`, result);
   const contents: Contents = new Map();
   const failures = result.failures.map((group, i) =>
-    copyMinimalCase(group, parts, join(home, name), i + 1, contents),
+    copyMinimalCase(group, parts, place.path, i + 1, contents),
   );
   const whole = { ...result, failures };
   const written = await createOutput(options).finish({
     result: whole,
-    place: { home, name },
+    place,
     text: huntSummary,
     contents: async () => contents,
   });

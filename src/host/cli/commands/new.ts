@@ -1,11 +1,11 @@
 /** `foretell new`: writes a new scenario file. Never overwrites a file. */
 
-import { existsSync } from 'node:fs';
 import { basename, extname } from 'node:path';
 import type { AnyModel } from '../../../model/model.js';
 import type { ParamSpec } from '../../../model/params.js';
 import { pasteable } from '../../files/pasteable.js';
-import { writeFile } from '../../files/read-write.js';
+import { printText } from '../../files/terminal.js';
+import { checkReplaceable, writeFile } from '../../files/write/file.js';
 import { UsageError } from '../exit.js';
 import { known } from '../option-values.js';
 import { DEFAULT_TEMPLATE, templates } from '../templates.js';
@@ -17,7 +17,7 @@ export function create(
 ): void {
   const file = extname(path) === '' ? `${path}.yaml` : path;
   if (!/\.ya?ml$/.test(file)) throw new UsageError(`${file}: the name of a scenario file must end in .yaml`);
-  if (existsSync(file)) throw new UsageError(`${file}: the file already exists and was not overwritten`);
+  checkReplaceable(file);
   if (model !== undefined && template !== undefined)
     throw new UsageError('--model and --template cannot be combined; use one of them');
   const name = basename(file).replace(/\.ya?ml$/, '');
@@ -27,7 +27,7 @@ export function create(
       ? all.get(known('template', template ?? DEFAULT_TEMPLATE, [...all.keys()]))!.text(name, file)
       : starter(name, builtinModel(model));
   writeFile(file, text);
-  process.stdout.write(pasteable(`wrote ${file}; run it with: foretell run ${file}\n`));
+  printText(pasteable(`wrote ${file}; run it with: foretell run ${file}\n`));
 }
 
 const starter = (name: string, model: AnyModel): string =>

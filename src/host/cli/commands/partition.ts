@@ -12,6 +12,7 @@ import {
 } from '../../../../models/kit/partitioners/index.js';
 import { oneOf } from '../../../language/suggest.js';
 import { pasteable } from '../../files/pasteable.js';
+import { printJson, printText } from '../../files/terminal.js';
 import { UsageError } from '../exit.js';
 import { expandCount, known, wholeNumber } from '../option-values.js';
 import { readKeys } from '../partition/keys.js';
@@ -30,7 +31,7 @@ const NAMED_MAX = 20;
 export function partition(args: readonly string[]): void {
   const [subcommand, ...rest] = args;
   if (subcommand === undefined || subcommand === '--help' || subcommand === '-h') {
-    process.stdout.write(pasteable(listing()));
+    printText(pasteable(listing()));
     return;
   }
   const algorithm = findAlgorithm(subcommand);
@@ -52,7 +53,8 @@ export function partition(args: readonly string[]): void {
     options.replicas === undefined ? undefined : wholeNumber('--replicas', 1, 100)(options.replicas);
   const result = resultOf({ algorithm, layout, keys, changes, replicas, numbered });
   const named = Array.from({ length: Math.min(keys.length, NAMED_MAX) }, (_, i) => keys.at(i).text);
-  process.stdout.write(json ? `${JSON.stringify(result)}\n` : partitionText(result, named));
+  if (json) printJson(result);
+  else printText(partitionText(result, named));
 }
 
 function findAlgorithm(subcommand: string): Algorithm {

@@ -1,17 +1,19 @@
 /** `foretell report`: writes the design document of a scenario file, or joins the results of several commands. */
 
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { type DocumentPart, versionWarnings, writeDocument } from '../../../../reports/pages/document.js';
 import { blocksOf } from '../../../../reports/pages/page.js';
 import { PART_FILE, partIn } from '../../../../reports/pages/saved-part.js';
 import { formatCount } from '../../../analysis/format.js';
 import { ifMistake } from '../../../scenario/source.js';
-import { readText, writeFile } from '../../files/read-write.js';
+import { readText } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
+import { printText } from '../../files/terminal.js';
 import type { DesignOptions } from '../design.js';
 import { EXIT, UsageError } from '../exit.js';
-import { versionOf } from '../results.js';
+import { takeDocumentFolder } from '../result-folders.js';
+import { RESULT_FILE, versionOf } from '../results.js';
 
 const FILE_BYTES_MAX = 2 ** 26;
 
@@ -31,15 +33,15 @@ export async function report(paths: readonly string[], options: DesignOptions): 
   if (unused !== undefined) throw new UsageError(`--${unused} applies only to the report of a scenario file`);
   const parts = paths.flatMap(partsAt);
   const warnings = versionWarnings(parts, currentDigestOf);
-  for (const [path, content] of writeDocument(title ?? parts[0]!.title, parts, currentDigestOf))
-    writeFile(join(out, path), content);
+  using folder = takeDocumentFolder(options);
+  folder.replace(writeDocument(title ?? parts[0]!.title, parts, currentDigestOf));
   const lines = [
     `Joined ${formatCount(parts.length, 'result')}.`,
     ...warnings.map((text) => `Warning: ${text}`),
     `Markdown: ${join(out, 'report.md')}`,
     `HTML: ${join(out, 'report.html')}`,
   ];
-  process.stdout.write(`${lines.join('\n')}\n`);
+  printText(`${lines.join('\n')}\n`);
   return EXIT.pass;
 }
 
@@ -49,18 +51,35 @@ function partsAt(path: string): DocumentPart[] {
   const folder = statSync(path).isDirectory() ? path : dirname(path);
   if (existsSync(join(folder, PART_FILE))) return [read(folder)];
   const inside = readdirSync(folder, { withFileTypes: true })
-    .filter(
-      (entry) => folder === path && entry.isDirectory() && existsSync(join(folder, entry.name, PART_FILE)),
-    )
+    .filter((entry) => folder === path && entry.isDirectory())
     .map(({ name }) => join(folder, name));
-  if (inside.length === 0)
+  const fileOf = (each: string) => [PART_FILE, RESULT_FILE].map((name) => join(each, name)).find(existsSync);
+  const madeAt = (each: string) => statSync(fileOf(each)!).mtimeMs;
+  const results = inside.filter(fileOf).sort((a, b) => madeAt(a) - madeAt(b));
+  if (!results.some(hasReport))
     throw new UsageError(
       `${path}: expected the folder of a result with a report, such as out/NAME/latest, or out/NAME for all results of a scenario. A result of --no-report cannot be used`,
     );
-  const madeAt = (each: string) => statSync(join(each, PART_FILE)).mtimeMs;
-  const parts = inside.sort((a, b) => madeAt(a) - madeAt(b)).map(read);
+  checkOmitted(results);
+  const parts = results.filter(hasReport).map(read);
   // The latest result of a command takes the place of its earlier ones.
   return [...new Map(parts.map((part) => [blocksOf(part.blocks, 'basis')[0]?.rerun, part])).values()];
+}
+
+const hasReport = (folder: string): boolean => existsSync(join(folder, PART_FILE));
+
+/** A document must not pass by omitting a result without a report, unless the same command has made a report since. */
+function checkOmitted(results: readonly string[]): void {
+  const commandOf = (folder: string) => basename(folder).split('-')[0];
+  for (const [i, folder] of results.entries()) {
+    if (results.slice(i).some((each) => hasReport(each) && commandOf(each) === commandOf(folder))) continue;
+    const [, verdict] =
+      /^ "verdict": "(fail|inconclusive)"/m.exec(readText(join(folder, RESULT_FILE), FILE_BYTES_MAX)) ?? [];
+    if (verdict !== undefined)
+      throw new UsageError(
+        `${folder}: this result is ${verdict.toUpperCase()}, and has no report, so the document would omit it. Run its command again without --no-report, or name the folders of the results to join`,
+      );
+  }
 }
 
 function read(folder: string): DocumentPart {

@@ -8,14 +8,14 @@ import type { ReportData, Result } from '../../../analysis/results/result.js';
 import type { Runner } from '../../../experiment/run/runs.js';
 import { type Concluded, runScenario, type ScenarioRequest } from '../../../experiment/run-scenario.js';
 import { codeOf } from '../../../scenario/source.js';
-import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { type CiOptions, sourceOf } from '../ci.js';
 import { eachFile } from '../each-file.js';
 import { UsageError } from '../exit.js';
 import { createOutput, type Version } from '../output.js';
 import { browse, pageOf, wayToPage } from '../page.js';
-import { contentsOf, homeOf, type OutputOptions, originOf, type Place, slug } from '../results.js';
+import { openResultFolders, type Place, type ResultFolders } from '../result-folders.js';
+import { contentsOf, homeOf, type OutputOptions, originOf, slug } from '../results.js';
 import { markVerdictFinal, type RunnerOptions } from '../runner.js';
 import { settingsOf } from '../settings.js';
 
@@ -36,10 +36,8 @@ export const run = (files: readonly string[], options: RunCommandOptions): Promi
     return data && { verdict: data.result.verdict, suite: suiteOfRun(file, data, sourceOf(file)) };
   });
 
-const placeOf = (home: string, { seeds, digest }: Result): Place => ({
-  home,
-  name: `seed-${slug(seeds[0]!)}-runs-${seeds.length}-${digest.slice(0, 8)}`,
-});
+const placeOf = (folders: ResultFolders, { seeds, digest }: Result): Place =>
+  folders.of(`seed-${slug(seeds[0]!)}-runs-${seeds.length}`, digest);
 
 /** Runs one scenario file. Returns `undefined` if it was interrupted too early for any result. */
 export async function runFile(
@@ -51,8 +49,7 @@ export async function runFile(
   const source = openScenario(file);
   const settings = settingsOf(options.set);
   const loaded = await source.load(settings);
-  const home = homeOf(options.out, file);
-  tryFolder(home);
+  using folders = openResultFolders(homeOf(options.out, file), [source], options);
   if (options.spans && loaded.scenario.clients.length === 0)
     throw new UsageError(`${file}: --spans traces client operations, but the scenario has no clients`);
   for (const { name, history } of options.history ? loaded.scenario.clients : [])
@@ -63,7 +60,7 @@ export async function runFile(
   const output = createOutput(options, first);
   const versionOf = (ran: Concluded): Version<Result> => ({
     result: ran.result,
-    place: placeOf(home, ran.result),
+    place: placeOf(folders, ran.result),
     text: (result, terminal) => summary({ ...ran.report, result }, terminal),
     async contents() {
       const contents = await contentsOf({ ...loaded, scenario: ran.scenario }, ran, {
@@ -78,7 +75,7 @@ export async function runFile(
     async onDecision(result) {
       // The user's own code has yet to show that it repeats its runs, and only the repeated run names a violation.
       if (codeOf(loaded.modelFiles).length === 0 && !result.reasons.some(isOfSafety))
-        output.show({ result, place: placeOf(home, result), text: verdictSummary }, 'verdict');
+        output.show({ result, place: placeOf(folders, result), text: verdictSummary }, 'verdict');
     },
     // The steps that lead to a violation depend on which faults cause it.
     onFailure: (ran) => output.show(versionOf(ran), isViolation(ran.report) ? 'verdict' : 'answer'),

@@ -13,12 +13,11 @@ import { runSizing, type Sized, type Sizing } from '../../../experiment/search/s
 import { availabilityOf } from '../../../experiment/search/size/slo.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { isOfCollapse } from '../../../scenario/expectations/collapse.js';
-import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
-import { version } from '../../files/version.js';
 import { EXIT, UsageError } from '../exit.js';
 import { createOutput, type Version } from '../output.js';
-import { hashOf, homeOf, type OutputOptions, originOf, withReport } from '../results.js';
+import { openResultFolders, type Place } from '../result-folders.js';
+import { homeOf, type OutputOptions, originOf, withReport } from '../results.js';
 import {
   exitUnlessInterrupted,
   markVerdictFinal,
@@ -50,7 +49,7 @@ export async function size(file: string, { vary: varied = [], ...others }: SizeO
   if (varied.length !== 1)
     return (await import('../cheapest.js')).sizeSeveral({ source, fixed, request, losses }, varied, options);
   const axis = variedOf(source, options.vary, fixed);
-  tryFolder(homeOf(options.out, file));
+  using folders = openResultFolders(homeOf(options.out, file), [source], { ...options, vary: varied });
   const sized = await withRunner(options, async (host) => {
     const runner = withBudget(host, budgetOf(scenario));
     const worst = await worstOf(losses, async (each) => {
@@ -62,7 +61,7 @@ export async function size(file: string, { vary: varied = [], ...others }: SizeO
     const atEnd = await searchAtEnd(worst.sizing, worst, runner);
     const rerun = `${worst.result.rerun}${options.sensitivity ? ' --sensitivity' : ''}`;
     const result = withInputNotes({ ...worst.result, ...atEnd, rerun }, scenario, varied, stopCause());
-    return present(worst.sizing, { ...worst, result }, options, runner);
+    return present(worst.sizing, { ...worst, result }, folders.of('size'), options, runner);
   });
   if (sized === undefined) return exitUnlessInterrupted('inconclusive');
   const { undecided, interrupted, result } = sized;
@@ -76,16 +75,16 @@ export async function size(file: string, { vary: varied = [], ...others }: SizeO
 async function present(
   sizing: Sizing,
   sized: Sized,
+  place: Place,
   options: Omit<SizeOptions, 'vary'>,
   runner: Budgeted,
 ): Promise<Sized> {
   const { source, fixed, axis } = sizing;
   let { result, interrupted } = sized;
   const assumptions = assumptionsOf(await source.load(fixed), `The search varies ${result.parameter.label}`);
-  const name = `size-${hashOf([version(), source.sources(), result.rerun])}`;
   const current = (): Version<SizingResult> => ({
     result,
-    place: { home: homeOf(options.out, source.file), name },
+    place,
     text: sizingSummary,
     contents: () =>
       withReport(new Map([['rows.csv', sizingCsv(result)]]), options, (of) =>

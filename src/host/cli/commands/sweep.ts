@@ -18,10 +18,13 @@ import { assumptionsOf } from '../../../scenario/assumptions.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
 import { loadModels } from '../../files/model-files.js';
 import { openScenario } from '../../files/scenario-file.js';
+import { printError } from '../../files/terminal.js';
 import { version } from '../../files/version.js';
+import { type Contents, takeUnusedFolder } from '../../files/write/folder.js';
 import { exitOf } from '../exit.js';
 import { createOutput } from '../output.js';
-import { type Contents, hashOf, homeOf, type OutputOptions, originOf, withReport } from '../results.js';
+import { openResultFolders } from '../result-folders.js';
+import { hashOf, homeOf, type OutputOptions, originOf, withReport } from '../results.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from '../runner.js';
 import { sweptOf } from '../settings.js';
 import { openStore } from '../store.js';
@@ -39,18 +42,21 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
   const source = openScenario(file);
   const set = await withVaried(source, options.set ?? [], options.vary ?? []);
   const plan = await planSweep(source, sweptOf(set), { ...options, set });
-  const place = { home: homeOf(options.out, file), name: `sweep-${hashOf(partsOf(source, plan, options))}` };
+  const home = homeOf(options.out, file);
+  const name = `sweep-${hashOf(partsOf(source, plan, options))}`;
+  using folders = openResultFolders(home, [source], options);
+  const place = folders.named(name);
+  // The points stay where --resume finds them, even if a file of the user's sends the result to another folder.
+  using ofPoints = takeUnusedFolder(join(home, name));
   const { resume = false } = options;
-  const stored = join(place.home, place.name, 'points.jsonl');
+  const stored = join(ofPoints.path, 'points.jsonl');
   // The sweep saves each completed point itself, so the runner does not need to save individual runs.
   // It handles Ctrl-C from the moment at which the file of points exists.
   const { store, result } = await withRunner({ ...options, out: undefined }, async (runner) => {
     const store = openStore(stored, resume, plan.parameters);
-    if (store.dropped)
-      process.stderr.write(`${file}: the last point was saved incompletely and will run again\n`);
+    if (store.dropped) printError(`${file}: the last point was saved incompletely and will run again\n`);
     const all = formatCount(plan.size, 'point');
-    if (resume && store.size > 0)
-      process.stderr.write(`${file}: ${store.size} of ${all} already completed\n`);
+    if (resume && store.size > 0) printError(`${file}: ${store.size} of ${all} already completed\n`);
     return { store, result: await runSweep(plan, store, runner) };
   });
   if (result === undefined) return exitUnlessInterrupted('inconclusive');

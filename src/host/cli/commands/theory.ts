@@ -4,6 +4,7 @@ import type { TheoryResult } from '../../../analysis/results/command-results.js'
 import type { Row } from '../../../analysis/results/result.js';
 import { isStable, type Prediction, type Theory } from '../../../analysis/stats/theory/prediction.js';
 import { pasteable } from '../../files/pasteable.js';
+import { printJson, printText } from '../../files/terminal.js';
 import { UsageError } from '../exit.js';
 import { findTheory } from '../theory/catalogue.js';
 import { readOptions } from '../theory/options.js';
@@ -13,7 +14,7 @@ import { listing, theoryText } from '../theory/text.js';
 export function theory(args: readonly string[]): void {
   const [subcommand, ...rest] = args;
   if (subcommand === undefined || subcommand === '--help' || subcommand === '-h') {
-    process.stdout.write(pasteable(listing()));
+    printText(pasteable(listing()));
     return;
   }
   if (subcommand.startsWith('-'))
@@ -24,7 +25,8 @@ export function theory(args: readonly string[]): void {
   const { values, quantiles, json } = readOptions(subcommand, found, rest);
   const result = found.definition.compute(values, quantiles);
   if (!isStable(result)) throw new UsageError(`${subcommand}: ${result.unstable}`);
-  process.stdout.write(json ? `${JSON.stringify(asJson(result))}\n` : theoryText(result));
+  if (json) printJson(asJson(result));
+  else printText(theoryText(result));
 }
 
 function asJson({ name, exact, limit, source, assumes, warnings, predictions }: Theory): TheoryResult {

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Checkpoints } from '../../../experiment/hunt/run.js';
 import type { Checkpoint } from '../../../experiment/hunt/tracker.js';
-import { writeFile } from '../../files/read-write.js';
+import { writeFile } from '../../files/write/file.js';
 import { buildDigest } from '../../fleet/build.js';
 import { UsageError } from '../exit.js';
 import { hashOf } from '../results.js';

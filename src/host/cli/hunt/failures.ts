@@ -14,11 +14,12 @@ import { hasRealServer, RealServerDiffers } from '../../../experiment/run/determ
 import { networkConditionsOf } from '../../../experiment/run/network-conditions.js';
 import type { Runner } from '../../../experiment/run/runs.js';
 import { runOne } from '../../../experiment/run-one.js';
-import { combineDigests } from '../../../kernel/digest.js';
 import { quoted } from '../../../kernel/text.js';
 import type { Models } from '../../../scenario/source.js';
 import { modelPathFrom } from '../../files/model-files.js';
-import { type Contents, contentsOf, type OutputOptions, type Place } from '../results.js';
+import type { Contents } from '../../files/write/folder.js';
+import type { Place } from '../result-folders.js';
+import { contentsOf, type OutputOptions } from '../results.js';
 
 export interface FailureOptions extends OutputOptions {
   /** Whether to shrink a failing case before writing it. */
@@ -28,16 +29,17 @@ export interface FailureOptions extends OutputOptions {
 }
 
 /**
- * Shrinks each failure. The resulting scenarios and reports are later written to the folder `name` in `home`.
- * If shrinking did not finish, the name gets a suffix, so that a better result is not overwritten.
+ * Shrinks each failure. The resulting scenarios and reports are later written to `place`.
+ *
+ * @param placeOf receives the digests of the cases if shrinking did not finish, so that a better result is not overwritten
  */
 export async function reportFailures(
   hunted: Hunted,
-  { home, name: wanted }: Required<Place>,
+  placeOf: (unfinished?: readonly string[]) => Place,
   options: FailureOptions,
   runner: Runner,
 ): Promise<{
-  readonly name: string;
+  readonly place: Place;
   readonly minimals: ReadonlyMap<string, Minimal>;
   /** The failures that do not replay, by signature. They get no files. */
   readonly notRepeated: ReadonlyMap<string, NotRepeated>;
@@ -60,10 +62,8 @@ export async function reportFailures(
   });
   const isFinished =
     all.length + notRepeated.size === search.found.length && all.every(({ minimal }) => minimal.finished);
-  const suffix = isFinished
-    ? ''
-    : `-partial-${combineDigests(all.map(({ minimal }) => minimal.digest)).slice(0, 8)}`;
-  const folder = join(home, wanted + suffix);
+  const place = placeOf(isFinished ? undefined : all.map(({ minimal }) => minimal.digest));
+  const folder = place.path;
   for (const { i, ...minimised } of all) {
     const { signature } = search.found[i]!;
     const name = i === 0 ? 'minimal.yaml' : `minimal-${i + 1}.yaml`;
@@ -101,7 +101,7 @@ export async function reportFailures(
   }
   let drawn: Promise<Contents> | undefined;
   return {
-    name: wanted + suffix,
+    place,
     minimals,
     notRepeated,
     replays,

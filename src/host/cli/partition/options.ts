@@ -1,7 +1,9 @@
 /** Defines the options of `foretell partition`. Membership changes are applied in command-line order. */
+
 import { Command, Option } from 'commander';
 import { type Algorithm, type Change, DEFAULTS } from '../../../../models/kit/partitioners/index.js';
 import { oneOf } from '../../../language/suggest.js';
+import { COMMANDER_OUTPUT } from '../../files/terminal.js';
 import { HELP_LAYOUT } from '../help.js';
 import { readMember, readWeightChange } from './members.js';
 import { HASH_NAMES, SETTINGS, type SettingName } from './settings.js';
@@ -46,6 +48,7 @@ export function readOptions(algorithm: Algorithm, args: readonly string[]): Opti
     .description(`${algorithm.about} (${algorithm.source})`)
     .configureHelp(HELP_LAYOUT)
     .addHelpText('after', JSON_HELP)
+    .configureOutput(COMMANDER_OUTPUT)
     .exitOverride()
     .option(
       '--nodes <nodes>',

@@ -1,8 +1,10 @@
 /** Parses the options of a theory, and reports all errors together. */
+
 import { Command } from 'commander';
 import { type ArgumentSpec, isRequired } from '../../../language/argument-spec.js';
 import { parseQuantity } from '../../../language/quantity.js';
 import { readValue } from '../../../language/read-value.js';
+import { COMMANDER_OUTPUT } from '../../files/terminal.js';
 import { UsageError } from '../exit.js';
 import type { Found } from './catalogue.js';
 
@@ -80,6 +82,7 @@ function parse(theoryName: string, { definition }: Found, args: readonly string[
     .description(definition.about)
     .configureHelp({ helpWidth: 80 })
     .addHelpText('after', `\nExample:\n  foretell theory ${definition.example}`)
+    .configureOutput(COMMANDER_OUTPUT)
     .exitOverride();
   for (const [name, argument] of Object.entries(definition.arguments)) declare(command, name, argument);
   command
