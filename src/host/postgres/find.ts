@@ -11,23 +11,24 @@ export interface Installation {
   readonly version: number;
 }
 
-const VERSIONS = { min: 15, max: 18 };
+/** No version is refused for being new. */
+const OLDEST_VERSION = 15;
 const PROGRAMS = ['initdb', 'postgres', 'psql'];
 const SETTING = 'FORETELL_POSTGRES';
 const DEBIAN = '/usr/lib/postgresql';
 
-const INSTALL = `Install it with "sudo apt-get install postgresql" on Debian or Ubuntu, or "brew install postgresql@${VERSIONS.max}" on macOS. If it is installed elsewhere, set ${SETTING} to the folder that contains initdb.`;
+const INSTALL = `Install it with "sudo apt-get install postgresql" on Debian or Ubuntu, or "brew install postgresql" on macOS. If it is installed elsewhere, set ${SETTING} to the folder that contains initdb.`;
 
 /** Throws {@link UsageError} with the install command if there is no supported version. */
 export function findPostgres(env: NodeJS.ProcessEnv = process.env, debian = DEBIAN): Installation {
-  const needed = `databases/postgres-server needs PostgreSQL ${VERSIONS.min} to ${VERSIONS.max}`;
+  const needed = `databases/postgres-server needs PostgreSQL ${OLDEST_VERSION} or later`;
   if (process.platform === 'win32')
     throw new UsageError(`${needed}, on Linux or macOS. On Windows, use WSL.`);
   const others: string[] = [];
   for (const folder of env[SETTING] ? [env[SETTING]] : candidates(env, debian)) {
     if (!PROGRAMS.every((name) => existsSync(join(folder, name)))) continue;
     const version = Number(/\) (\d+)/.exec(outputOf(join(folder, 'postgres'), '--version', env))?.[1]);
-    if (version >= VERSIONS.min && version <= VERSIONS.max) return { folder, version };
+    if (version >= OLDEST_VERSION) return { folder, version };
     others.push(`${folder} has version ${version}`);
   }
   const absent = env[SETTING]

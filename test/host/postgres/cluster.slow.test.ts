@@ -37,17 +37,17 @@ function installed(parent: string, version: number): string {
   return bin;
 }
 
-test('the setting comes first, then PATH, then pg_config, then the newest supported version of Debian', () => {
+test('the setting comes first, then PATH, then pg_config, then the newest version of Debian', () => {
   const debian = temporaryFolder();
-  const [old, v15, v16, v17] = [14, 15, 16, 17, 19].map((version) => installed(debian, version));
+  const [old, v15, v16, v19] = [14, 15, 16, 19, 25].map((version) => installed(debian, version));
   const other = temporaryFolder();
   writeFileSync(join(other, 'pg_config'), `#!/bin/sh\necho ${v16}`, { mode: 0o755 });
   const versionWith = (env: NodeJS.ProcessEnv) => findPostgres(env, debian).version;
-  expect(versionWith({ PATH: v15, FORETELL_POSTGRES: v17 })).toBe(17);
+  expect(versionWith({ PATH: v15, FORETELL_POSTGRES: v19 })).toBe(19);
   expect(versionWith({ PATH: `${other}:${v15}` })).toBe(15);
   expect(versionWith({ PATH: `${old}:${other}` })).toBe(16);
-  expect(versionWith({ PATH: debian })).toBe(17);
-  expect(() => versionWith({ FORETELL_POSTGRES: old })).toThrow(`15 to 18, but ${old} has version 14`);
+  expect(versionWith({ PATH: debian })).toBe(25);
+  expect(() => versionWith({ FORETELL_POSTGRES: old })).toThrow(`15 or later, but ${old} has version 14`);
 });
 
 test.each(['1', '2'])('without PostgreSQL, a run with %s jobs fails with the install command', (jobs) => {
