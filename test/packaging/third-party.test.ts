@@ -35,6 +35,11 @@ test.each(['5.3.0', '5.10.1', '10.0.0-beta.1'])('BullMQ %s is accepted', (versio
   expect(() => checkOptional('bullmq', installed('bullmq', version))).not.toThrow();
 });
 
+test('the oldest accepted ioredis is the oldest that BullMQ accepts', () => {
+  const { peerDependencies } = JSON.parse(read('node_modules/bullmq/package.json'));
+  expect(`>=${OPTIONAL_PACKAGES.ioredis.oldest}`).toBe(peerDependencies.ioredis);
+});
+
 test('the error for an old package has both versions and a hint', () => {
   expect(() => checkOptional('bullmq', installed('bullmq', '5.2.11'))).toThrow(
     'running on other machines needs bullmq 5.3.0 or later, but version 5.2.11 is installed\nhint: npm install bullmq@6',

@@ -20,9 +20,9 @@ const FOR_TESTS = 'npm install --save-dev';
 
 /** `oldest` is the oldest tested version. No version is refused for being new. `suggested` is the newest tested one. */
 export const OPTIONAL_PACKAGES = {
-  // Earlier workers have no names, so a command can neither count them nor check their build.
   bullmq: { ...FLEET, oldest: '5.3.0', suggested: 6 },
-  ioredis: { ...FLEET, oldest: '4.14.0', suggested: 6 },
+  // BullMQ 6 needs this version.
+  ioredis: { ...FLEET, oldest: '5.0.0', suggested: 6 },
   'fast-check': { feature: 'creating an arbitrary', install: FOR_TESTS, oldest: '3.0.0', suggested: 5 },
   vitest: { feature: 'foretell/testing', install: FOR_TESTS, oldest: '1.3.0', suggested: 5 },
 } as const;
