@@ -2,7 +2,9 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
 import { UsageError } from '../../kernel/thrown.js';
-import { connect, type Fleet, type SeenWorker, workersAt } from './connect.js';
+import { connect, type Fleet } from './connect.js';
+import { EVENTS_MAX, KEPT_S } from './expiry.js';
+import { type SeenWorker, workersAt } from './roster.js';
 
 /** The reply to a chunk. `stalled` means that two workers died while they were processing it. */
 export type Reply =
@@ -13,6 +15,7 @@ export type Reply =
 export interface ChunkQueue {
   /** The connected workers that have this build. The list is empty while Redis is unreachable. */
   readonly workers: readonly SeenWorker[];
+  /** Rejects with a `UsageError` if Redis keeps refusing commands. */
   execute(data: string): Promise<Reply>;
   /** Removes all pending chunks without replying. Workers finish the chunks they have started, but the results are ignored. */
   clear(): void;
@@ -23,23 +26,31 @@ export interface ChunkQueue {
 const TIMEOUT_MS = 5000;
 /** How often the sender counts the workers, and looks for results that it missed, ms. */
 const POLL_EVERY_MS = 1000;
-/** Maximum number of events that Redis keeps. Events contain whole results, so the default of 10,000 is too high. */
-const EVENTS_MAX = 500;
-/** Redis deletes uncollected results after this many seconds, for example if the submitting command has crashed. */
-const KEPT = { age: 600 };
+/** Lets BullMQ remove uncollected jobs from its sets of finished jobs, which do not expire while the queue is in use. */
+const KEPT = { age: KEPT_S };
+
+interface Pending {
+  readonly data: string;
+  readonly reply: (reply: Reply) => void;
+  readonly reject: (error: unknown) => void;
+}
 
 /** Throws a `UsageError` if Redis cannot be used, or if all workers have another build. */
 export async function openQueue(url: string, printLine: (line: string) => void): Promise<ChunkQueue> {
   const fleet = await connect(url, printLine, TIMEOUT_MS);
-  const { bull, connection, name, build } = fleet;
+  const { bull, connection, name, build, refusals, touch } = fleet;
   let seen = await firstWorkers(fleet);
   const queue = new bull.Queue(name, { connection, streams: { events: { maxLen: EVENTS_MAX } } });
   const events = new bull.QueueEvents(name, { connection });
-  // Errors are ignored, because both connections reconnect automatically.
-  queue.on('error', () => {});
-  events.on('error', () => {});
+  queue.on('error', refusals.note);
+  events.on('error', refusals.note);
   await events.waitUntilReady();
-  const chunks = new Map<string, { readonly data: string; readonly reply: (reply: Reply) => void }>();
+  const chunks = new Map<string, Pending>();
+  const { lasting } = refusals;
+  const rejectAll = () => {
+    for (const { reject } of chunks.values()) reject(lasting.reason);
+  };
+  lasting.addEventListener('abort', rejectAll);
   const closing = new AbortController();
   let lastLine: string | undefined;
   const reportOnce = (line: string | undefined) => {
@@ -48,7 +59,7 @@ export async function openQueue(url: string, printLine: (line: string) => void):
   };
 
   const add = (jobId: string, data: string) =>
-    queue.add('runs', data, { jobId, removeOnComplete: KEPT, removeOnFail: KEPT });
+    queue.add('runs', data, { jobId, removeOnComplete: KEPT, removeOnFail: KEPT }).then(() => touch([jobId]));
   const remove = (id: string): void => {
     if (chunks.delete(id)) queue.remove(id).catch(() => {});
   };
@@ -70,16 +81,17 @@ export async function openQueue(url: string, printLine: (line: string) => void):
   };
   const poll = async () => {
     await setTimeout(POLL_EVERY_MS, undefined, closing);
+    await touch([...chunks.keys()]);
     seen = await workersAt(connection);
     await Promise.all([...chunks].map(([id, { data }]) => check(id, data)));
     reportOnce(missingWorkers(fleet, seen));
   };
   const pollUntilClosed = async () => {
     while (!closing.signal.aborted)
-      await poll().catch(
-        ({ message }: Error) =>
-          closing.signal.aborted || reportOnce(`${fleet.address}: ${message}; trying again`),
-      );
+      await poll().catch((error: Error) => {
+        if (!closing.signal.aborted && !refusals.note(error))
+          reportOnce(`${fleet.address}: ${error.message}; trying again`);
+      });
   };
   reportOnce(missingWorkers(fleet, seen));
   void pollUntilClosed();
@@ -89,10 +101,11 @@ export async function openQueue(url: string, printLine: (line: string) => void):
       return connection.status === 'ready' ? seen.filter((worker) => worker.build === build) : [];
     },
     execute: (data) =>
-      new Promise((reply) => {
+      new Promise((reply, reject) => {
+        lasting.throwIfAborted();
         const id = randomUUID();
-        chunks.set(id, { data, reply });
-        add(id, data).catch(() => {}); // if this fails, `check` resubmits the chunk
+        chunks.set(id, { data, reply, reject });
+        add(id, data).catch(refusals.note); // if this fails, `check` resubmits the chunk
       }),
     clear() {
       for (const id of chunks.keys()) remove(id);
@@ -100,7 +113,7 @@ export async function openQueue(url: string, printLine: (line: string) => void):
     async end() {
       closing.abort();
       // These calls may never complete if Redis is unreachable.
-      const closed = Promise.allSettled([events.close(), connection.ping().then(() => queue.close())]);
+      const closed = Promise.allSettled([events.close(), touch([]).then(() => queue.close())]);
       await Promise.race([closed, setTimeout(POLL_EVERY_MS, undefined, { ref: false })]);
       connection.disconnect();
     },

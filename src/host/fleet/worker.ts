@@ -3,9 +3,10 @@ import { rmSync } from 'node:fs';
 import type { Point, RunOptions } from '../../experiment/run/job.js';
 import type { Executor, Outcome } from '../../experiment/run/runs.js';
 import { createWorkerPool } from '../executors/worker-pool.js';
-import { connect, workerName } from './connect.js';
+import { connect } from './connect.js';
 import { createModuleFolder, unpackModules } from './modules.js';
 import { packOutcomes, type SentPoint, unpackChunk } from './packet.js';
+import { newWorkerName } from './roster.js';
 
 /** Default of {@link WorkerOptions.lock}. */
 export const LOCK_MS = 30_000;
@@ -14,6 +15,8 @@ export const LOCK_MS = 30_000;
  * runs.
  */
 const CHUNK_MS_MAX = 2000;
+/** How often the worker sets the expiry of the keys that BullMQ has created between jobs, ms. */
+const TOUCH_EVERY_MS = 1000;
 
 export interface WorkerOptions {
   readonly redis: string;
@@ -26,12 +29,14 @@ export interface WorkerOptions {
 export interface FleetWorker {
   /** Name of its queue, which contains the build. */
   readonly queue: string;
-  /** Completes the chunks in progress, unless Redis is unreachable, and ends. */
+  /** Aborts with a `UsageError` if Redis keeps refusing commands. The worker must then be ended. */
+  readonly refused: AbortSignal;
+  /** Completes the chunks in progress, unless Redis is unreachable or refuses commands, and ends. */
   end(): Promise<void>;
 }
 
 /**
- * Starts a worker. It waits without a time limit for Redis to become reachable.
+ * Starts a worker. It waits without a time limit for Redis to become reachable, and throws as {@link connect} does.
  *
  * @param done called after each chunk with its number of runs
  * @param printLine prints a line about the connection
@@ -41,7 +46,8 @@ export async function startWorker(
   done: (runs: number) => void,
   printLine: (line: string) => void,
 ): Promise<FleetWorker> {
-  const { bull, connection, name, build } = await connect(redis, printLine, Infinity);
+  const ownName = newWorkerName(jobs);
+  const { bull, connection, name, refusals, touch } = await connect(redis, printLine, Infinity, ownName);
   const folder = createModuleFolder();
   const pools = new Map<string, Executor>();
 
@@ -73,20 +79,20 @@ export async function startWorker(
       done(outcomes.length);
       return packOutcomes({ outcomes, took: performance.now() - began });
     },
-    {
-      connection,
-      name: workerName({ build, threads: jobs }),
-      concurrency: jobs,
-      lockDuration: lock,
-      stalledInterval: lock,
-    },
+    { connection, name: ownName, concurrency: jobs, lockDuration: lock, stalledInterval: lock },
   );
-  worker.on('error', () => {}); // it reconnects
+  const touchJob = (job?: { readonly id?: string | undefined }) => touch(job?.id ? [job.id] : []);
+  worker.on('error', refusals.note).on('active', touchJob).on('completed', touchJob).on('failed', touchJob);
+  // Commands would pile up while Redis is unreachable.
+  const touching = setInterval(() => connection.status === 'ready' && touch([]), TOUCH_EVERY_MS);
   return {
     queue: name,
+    refused: refusals.lasting,
     async end() {
       // Also stop waiting if the connection is lost, because closing the worker never completes without Redis.
-      await Promise.race([worker.close(), new Promise((lost) => connection.once('close', lost))]);
+      const lost = new Promise((resolve) => connection.once('close', resolve));
+      await Promise.race([worker.close(refusals.lasting.aborted).then(() => touch([])), lost]);
+      clearInterval(touching);
       connection.disconnect();
       await Promise.all([...pools.values()].map((pool) => pool.end()));
       rmSync(folder, { recursive: true });
