@@ -1,5 +1,6 @@
-# Workers for `foretell … --on redis://…`, scaled by the length of the queue. Needs KEDA, an image with foretell, bullmq and ioredis,
-# and a secret with the password of Redis. Replace BUILD with the digest in the queue name that a worker prints at startup.
+# Workers for `foretell … --on redis://…`, scaled by the length of the queue. Needs KEDA, a secret with the password of Redis,
+# and an image with foretell, bullmq and ioredis in node_modules of its working directory.
+# Replace BUILD with the digest in the queue name that a worker prints at startup.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -15,8 +16,9 @@ spec:
       containers:
         - name: worker
           image: registry.example.com/foretell:0.5.0
-          command: [npx, foretell, worker, --on, 'redis://:$(PASSWORD)@foretell-queue:6379', --jobs, '4']
-          env: [{ name: PASSWORD, valueFrom: { secretKeyRef: { name: foretell-queue, key: password } } }]
+          # npx would not pass SIGTERM on to the worker.
+          command: [node_modules/.bin/foretell, worker, --on, 'redis://foretell-queue:6379', --jobs, '4']
+          env: [{ name: FORETELL_REDIS_PASSWORD, valueFrom: { secretKeyRef: { name: foretell-queue, key: password } } }]
           resources: { requests: { cpu: '4', memory: 2Gi }, limits: { memory: 4Gi } }
 ---
 apiVersion: keda.sh/v1alpha1
@@ -29,5 +31,10 @@ spec:
   maxReplicaCount: 100
   triggers:
     # A command keeps 2 jobs waiting per thread, or 8 per worker. A listLength below 8 therefore scales the workers up.
+    # For Redis Cluster, write `redis-cluster` as the type, and `addresses` in place of `address`.
     - type: redis
-      metadata: { address: foretell-queue:6379, passwordFromEnv: PASSWORD, listName: 'bull:foretell-BUILD:wait', listLength: '4' }
+      metadata:
+        address: foretell-queue:6379
+        passwordFromEnv: FORETELL_REDIS_PASSWORD
+        listName: 'bull:{foretell-BUILD}:wait'
+        listLength: '4'
