@@ -97,6 +97,13 @@ const CONVENTIONS: readonly Convention[] = [
     bad: { path: 'src/sim/world/x.ts', text: `// ${'TO'}DO: later` },
   },
   {
+    name: 'a test of types is in a file that `npm run check` compiles, or runs the compiler itself',
+    applies: (path) => /^test\/.*(?<!\/public-types\.test|\/tidy\.test)\.ts$/.test(path),
+    violation: ({ text }) =>
+      text.includes('/bin/tsc') ? undefined : text.match(/@ts-expect-error|expectTypeOf|assertType/)?.[0],
+    bad: { path: 'test/model/x.test.ts', text: 'expectTypeOf(x).toBeString();' },
+  },
+  {
     name: 'no file contains machine-specific paths or registry hosts',
     applies: (path) => path !== 'test/conventions/tidy.test.ts',
     violation: ({ text }) =>

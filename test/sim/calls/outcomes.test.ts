@@ -1,6 +1,6 @@
 /** Outcomes of calls never report more certainty than there is, and request metadata reaches the callee. */
 import { describe, expect, test } from 'vitest';
-import { type AnyModel, defineModel, nodes, type Request } from '../../../src/model/index.js';
+import type { AnyModel, Request } from '../../../src/model/index.js';
 import { type Ctx, modelOf } from '../../support/world.js';
 import { passing, run, server } from './running.js';
 
@@ -89,22 +89,6 @@ test('an unknown outcome cannot be reported as a definite failure', () => {
   );
   const silent = server(() => undefined);
   expect(() => run(system(''), { pass: careless, db: silent })).toThrow('cannot report an unknown outcome');
-  defineModel({
-    name: 'x',
-    about: 'x',
-    source: 'x',
-    leavesOut: 'x',
-    params: { next: nodes('x') },
-    init: () => ({}),
-    on: {
-      *request(_state, request, ctx) {
-        const result = yield* ctx.call(ctx.params.next, request);
-        if (result.ok) ctx.ok(request, result.value);
-        // @ts-expect-error the call may have taken effect
-        else ctx.fail(request, result.error);
-      },
-    },
-  });
 });
 
 describe('request metadata', () => {

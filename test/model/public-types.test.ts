@@ -1,4 +1,4 @@
-/** Names that a model declares are checked where they are used: each misspelt one below must not compile. */
+/** Tests the public types of models: `npm run check` fails if a line that is marked as an error compiles. */
 import { expect, test } from 'vitest';
 import {
   type Context,
@@ -7,6 +7,7 @@ import {
   defineModel,
   duration,
   type Model,
+  nodes,
   type Request,
   share,
 } from '../../src/model/index.js';
@@ -112,6 +113,24 @@ const inferred = defineModel({
       // @ts-expect-error: a misspelt condition
       ctx.sometimes('somebody waited');
       ctx.ok(request, request.f);
+    },
+  },
+});
+
+/** An unknown outcome cannot be reported as a definite failure. */
+defineModel({
+  name: 'proxy',
+  about: '',
+  source: '',
+  leavesOut: '',
+  params: { next: nodes('the callee') },
+  init: () => ({}),
+  on: {
+    *request(_state, request, ctx) {
+      const result = yield* ctx.call(ctx.params.next, request);
+      if (result.ok) ctx.ok(request, result.value);
+      // @ts-expect-error: the call may have taken effect
+      else ctx.fail(request, result.error);
     },
   },
 });
