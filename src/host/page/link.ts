@@ -8,9 +8,16 @@ const TOO_LARGE = `a link can contain at most ${BYTES_MAX / 1024} KiB of YAML`;
 
 /** Rejects with a `RangeError` if the text is too large. */
 export async function fragmentOf(text: string): Promise<string> {
-  const blob = new Blob([text]);
-  if (blob.size > BYTES_MAX) throw new RangeError(TOO_LARGE);
-  const bytes = await bytesOf(blob.stream().pipeThrough(new CompressionStream('deflate')));
+  const plain = new TextEncoder().encode(text);
+  if (plain.length > BYTES_MAX) throw new RangeError(TOO_LARGE);
+  // The stream of a blob would wait for another process, and a reload could come first.
+  const source = new ReadableStream({
+    start(controller) {
+      controller.enqueue(plain);
+      controller.close();
+    },
+  });
+  const bytes = await bytesOf(source.pipeThrough(new CompressionStream('deflate')));
   const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
   return PREFIX + base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }

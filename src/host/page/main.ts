@@ -8,9 +8,10 @@ import { withMix } from '../../experiment/search/sensitivity/inputs.js';
 import { withFault, withFaultTime, withValue } from '../../scenario/edit.js';
 import { copiesAfter, type Setting, valuesIn, withInherited } from '../../scenario/settings.js';
 import type { PackedFile } from '../../scenario/source.js';
+import { createAddress } from './address.js';
 import { byId, html, notify, runScript } from './dom.js';
 import { createEngine } from './engine.js';
-import { fragmentOf, PREFIX, textOf } from './link.js';
+import { PREFIX } from './link.js';
 import type { Answer, Metrics, Opened, Outline, Reply } from './messages.js';
 import { save } from './save.js';
 import { showAnswer, showNoVerdict, showPendingChecks, showQuestion } from './view/answer.js';
@@ -24,14 +25,16 @@ import { createSystem } from './view/system.js';
 const TYPING_MS = 300;
 
 const { starts, preview, advice }: Opened = JSON.parse(byId('opened').textContent);
-let design: PackedFile = starts[0]!;
+const original: PackedFile = starts[0]!;
+let design = original;
 /** The paths that controls have changed since the design was opened. */
-const varied = new Set<string>();
+let varied = new Set<string>();
 let typing: number | undefined;
 let outline: Outline | undefined;
 /** The latest result of the current design, unless there is only a preview. */
 let latest: Answer | Metrics | undefined;
 
+const address = createAddress(original);
 const results = createResults();
 const showRemedies = createRemedies((text) => load({ ...design, text }));
 const status = createStatus(() => load(design), stop);
@@ -54,9 +57,10 @@ const editor = loaded.then(() => runScript('editor-script')).then(() => editorSc
 
 function typed(text: string): void {
   design = { ...design, text };
+  address.keep(design, varied);
   outdate();
   clearTimeout(typing);
-  typing = setTimeout(() => load(design), TYPING_MS);
+  typing = setTimeout(() => run(design), TYPING_MS);
 }
 
 function change(settings: readonly Setting[]): void {
@@ -66,12 +70,17 @@ function change(settings: readonly Setting[]): void {
   load({ ...design, text });
 }
 
-function open(next: PackedFile, fromLink = false): void {
+function open(next: PackedFile): void {
   varied.clear();
-  load(next, fromLink);
+  load(next);
 }
 
-function load(next: PackedFile, fromLink = false): void {
+function load(next: PackedFile): void {
+  address.keep(next, varied);
+  run(next);
+}
+
+function run(next: PackedFile, fromLink = false): void {
   design = next;
   clearTimeout(typing);
   typing = undefined;
@@ -143,20 +152,36 @@ function stop(): void {
   end('Stopped.');
 }
 
-async function followLink(): Promise<void> {
-  if (!location.hash.startsWith(PREFIX)) return open(starts[0]!);
+async function followAddress(): Promise<void> {
   try {
-    open({ file: 'design.yaml', text: await textOf(location.hash), data: [] }, true);
+    const found = await address.read();
+    if (found === undefined) {
+      varied.clear();
+      run(original);
+    } else if (found.kind === 'superseded') {
+      offerToUndo(found.design);
+      open(original);
+      notify(`${original.file} has changed, and this is its new version. Undo restores the previous design.`);
+    } else {
+      if (found.kind === 'edit') offerToUndo(original);
+      varied = new Set(found.varied);
+      run(found.design, found.kind === 'link');
+    }
   } catch (error) {
-    open(starts[0]!);
+    open(original);
     notify(`The link cannot be opened: ${(error as Error).message}. Showing ${design.file} instead.`);
   }
+}
+
+/** Puts a text into the editor's history, ahead of the design that is shown next. */
+function offerToUndo({ text }: PackedFile): void {
+  editor.then(({ show }) => show(text));
 }
 
 async function share(): Promise<void> {
   const files = design.data.map(([path]) => path).filter((path) => design.text.includes(path));
   if (files.length > 0) throw new Error(`a link cannot include ${files.join(', ')}; send this page instead`);
-  history.replaceState(null, '', await fragmentOf(design.text));
+  await address.link(design, varied);
   const isCopied = await navigator.clipboard?.writeText(location.href).then(
     () => true,
     () => false,
@@ -174,17 +199,17 @@ for (const label of new Set(starts.map(({ section }) => section))) {
   choice.append(html('optgroup', { label }, ...options));
 }
 // Keep the data files when switching templates, because Undo can restore the scenario that needs them.
-choice.onchange = () => open({ ...starts[Number(choice.value)]!, data: starts[0]!.data });
+choice.onchange = () => open({ ...starts[Number(choice.value)]!, data: original.data });
 byId('undo').onclick = () => editor.then(({ undo }) => undo());
 byId('save').onclick = () => save(design.file, design.text);
 byId('share').onclick = () =>
   share().catch((error: Error) => notify(`No link was created: ${error.message}.`));
-addEventListener('hashchange', followLink);
+addEventListener('hashchange', followAddress);
 connectPanels();
 const first = location.hash.startsWith(PREFIX) ? [] : preview;
 for (const reply of first) receive(reply);
 loaded.then(() => {
-  followLink();
+  followAddress();
   // The embedded preview describes the scenario that has just started, so it is not stale.
   if (first.at(-1)?.kind !== 'metrics') return;
   document.body.dataset.stage = 'preview';

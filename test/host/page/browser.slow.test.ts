@@ -6,7 +6,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { deflateSync } from 'node:zlib';
+import { deflateSync, inflateSync } from 'node:zlib';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { ARGUMENTS, executablePath } from '../../support/chromium.js';
@@ -59,8 +59,8 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
   afterAll(() => browser.close());
   afterEach(() => expect(problems.splice(0)).toEqual([]));
 
-  async function open(file: string) {
-    expect(foretell('open', file, '--out', 'page.html').status).toBe(0);
+  async function open(file: string, ...options: string[]) {
+    expect(foretell('open', file, ...options, '--out', 'page.html').status).toBe(0);
     await page.goto(pathToFileURL(join(folder, 'page.html')).href);
   }
   const waitForText = (selector: string, hasText: string | RegExp) =>
@@ -298,6 +298,99 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
   ])('a link with %s is refused', async (_, fragment, where, why) => {
     await goTo(fragment);
     await waitForText(where, why);
+  });
+
+  describe('a reload', () => {
+    const FILE = SHOP.replace('exponential(5ms)', 'empirical("waits.txt")').replace('runs: 3', 'runs: 1');
+    const MOVE = `const input = document.querySelector('#load input'); input.stepUp(); input.dispatchEvent(new Event('input'))`;
+    const inAddress = () => inflateSync(Buffer.from(page.url().split('#design=')[1], 'base64url')).toString();
+    /** Opens the editor, and returns its text. */
+    async function shown() {
+      await page.waitForSelector('.cm-line:nth-child(2)', { state: 'attached' });
+      if (!(await page.isVisible('#source'))) await named('Edit YAML').click();
+      await page.waitForSelector('.cm-line:nth-child(11)');
+      return (await page.locator('.cm-line').allTextContents()).join('\n');
+    }
+    async function start(text, ...options) {
+      writeFileSync(join(folder, 'waits.txt'), '1ms\n2ms\n9ms\n');
+      writeFileSync(join(folder, 'mine.yaml'), text);
+      await open('mine.yaml', ...options);
+      await shown();
+    }
+
+    test('keeps an edit in the moment before it, with the settings, the data files and the name', async () => {
+      await start(FILE, '--set', 'nodes.api.params.threads=7');
+      expect(page.url()).not.toContain('#');
+      const before = await saved('Save YAML');
+      expect(before).toContain('threads: 7');
+      await Promise.all([
+        page.waitForEvent('load'),
+        page.evaluate(`${MOVE}; setTimeout(() => location.reload())`),
+      ]);
+      const result = await resultOfPage();
+      expect(await saved('Save YAML')).toBe(before.replace('50/s', '55/s'));
+      expect(result).toBe(resultOfCommand('saved.yaml'));
+      expect(await page.title()).toBe('mine.yaml – Foretell');
+      await named('Undo').click();
+      await page.waitForURL(/html$/);
+      expect(await saved('Save YAML')).toBe(before);
+    });
+
+    test('keeps a move after a link was copied, and invalid YAML', async () => {
+      await start(SHOP);
+      await named('Copy link').click();
+      await waitForText('#notice', 'The link is');
+      expect(inAddress()).toBe(SHOP);
+      await page.getByRole('slider').first().press('ArrowRight');
+      await page.reload();
+      expect(await shown()).toBe(SHOP.replace('50/s', '55/s'));
+      await page.press('.cm-content', 'Control+End');
+      await page.keyboard.type('ü: [');
+      await page.reload();
+      await waitForText('#problems', 'Line 12');
+      expect(await shown()).toBe(`${SHOP.replace('50/s', '55/s')}ü: [`);
+    });
+
+    test('shows a file that has changed, and Undo restores the edit', async () => {
+      const edited = await shown();
+      writeFileSync(join(folder, 'mine.yaml'), FILE);
+      foretell('open', 'mine.yaml', '--out', 'page.html');
+      await page.reload();
+      await waitForText('#notice', 'mine.yaml has changed');
+      expect(await shown()).toBe(FILE);
+      await named('Undo').click();
+      expect(await shown()).toBe(edited);
+    });
+
+    test('gives a link neither the data files nor an unasked long run', async () => {
+      await goTo(linkTo(FILE));
+      await page.reload();
+      await waitForText('#problems', 'only the data files');
+      await goTo(linkTo(SHOP.replace('4s', '10h')));
+      await page.reload();
+      await waitForText('#status', 'events in a run');
+    });
+
+    test.runIf(effort(false, true))(
+      'needs few changes of the address for many edits, and asks if the address lacks the design',
+      async () => {
+        await start(SHOP);
+        const asks = () => page.evaluate("!dispatchEvent(new Event('beforeunload', { cancelable: true }))");
+        await page.evaluate('changes = 0; navigation.oncurrententrychange = () => changes++');
+        await page.press('.cm-content', 'Control+End');
+        await page.keyboard.type('#'.repeat(250));
+        await expect.poll(asks, { timeout: 60_000 }).toBe(false);
+        expect(inAddress()).toBe(SHOP + '#'.repeat(250));
+        // Safari's limit is 100 in 30 s, and Chromium's 200 in 10 s.
+        const [changes, elapsedMs] = await page.evaluate('[changes, performance.now()]');
+        expect(changes).toBeLessThan(40 + elapsedMs / 500);
+        await page.keyboard.insertText('#'.repeat(70_000));
+        await resultOfPage();
+        expect(await asks()).toBe(true);
+        await named('Undo').click();
+        await expect.poll(asks, { timeout: 60_000 }).toBe(false);
+      },
+    );
   });
 
   test('a file without a duration gets more runs, and their command gives the same result', async () => {
