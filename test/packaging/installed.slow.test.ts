@@ -8,7 +8,7 @@ import { join, relative } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { blocksOf, matchesPrinted, type Ran, runAll } from '../support/documents.js';
 import { read } from '../support/links.js';
-import { packInto, projectIn, QUIET } from '../support/outside.js';
+import { DOCUMENTED_URL, packInto, projectIn, QUIET } from '../support/outside.js';
 
 const ROOT = new URL('../..', import.meta.url).pathname;
 const TUTORIAL = 'docs/tutorials/first-scenario.md';
@@ -19,8 +19,8 @@ const env = { ...QUIET, npm_config_prefer_offline: 'true', npm_config_audit: 'fa
 const project = projectIn(folder, env, (line) => ['-ec', line]);
 
 beforeAll(() => {
-  packInto(folder);
-  const { code, output } = project.run(blocksOf(TUTORIAL).find(({ language }) => language === 'sh')!.text);
+  const { text } = blocksOf(TUTORIAL).find(({ language }) => language === 'sh')!;
+  const { code, output } = project.run(text.replace(DOCUMENTED_URL, `./${packInto(folder)}`));
   expect(code, output).toBe(0);
 });
 afterAll(project.remove);

@@ -43,7 +43,7 @@ test('the package has no compiled modules, no pages for contributors and no inst
     /^dist\/(?!bundle\/).*\.js$|^(test|bench|docs\/contributing)\/|^(src|models\/kit)\/.*\.ts$/;
   expect(files.filter((file) => unwanted.test(file))).toEqual([]);
   const scripts = Object.keys(JSON.parse(read('package.json')).scripts);
-  expect(scripts.filter((name) => /^(pre|post)?(install|prepare)$/.test(name))).toEqual([]);
+  expect(scripts.filter((name) => /^(pre|post)?install$/.test(name))).toEqual([]);
 });
 
 test.each(['dist/bundle/LICENSES.txt', 'dist/page.html'])(

@@ -4,7 +4,7 @@
  */
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-const LONGEST = /\/test\/(corpus|determinism|docs|every-scenario|host\/(mcp|page))\//;
+const LONGEST = /\/test\/(corpus|determinism|docs|every-scenario|host\/(mcp|page)|packaging)\//;
 
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

@@ -112,6 +112,9 @@ export function packInto(folder: string): string {
   return execFileSync('npm', args, { cwd: ROOT, encoding: 'utf8' }).trim();
 }
 
+/** The placeholder with which the documents install Foretell. */
+export const DOCUMENTED_URL = 'git+file:///path/to/foretell';
+
 /** The environment for child processes of tests, without the test runner's variables and without colours. */
 export const QUIET: NodeJS.ProcessEnv = {
   ...Object.fromEntries(

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { blocksOf, mismatches, runAll } from '../../support/documents.js';
 import { effort } from '../../support/effort.js';
-import { packInto, projectIn, QUIET } from '../../support/outside.js';
+import { DOCUMENTED_URL, packInto, projectIn, QUIET } from '../../support/outside.js';
 
 const TUTORIALS = readdirSync(new URL('../../../docs/tutorials', import.meta.url))
   .filter((file) => file.endsWith('.md'))
@@ -25,8 +25,8 @@ test.runIf(effort(false, true)).each(TUTORIALS)(
     const own = blocksOf(path)
       .find(({ language }) => language === 'sh')
       ?.text.match(/^npm install .*/gm);
-    for (const line of ['npm init -y', ...(own ?? [`npm install ./${archive}`])]) {
-      const { code, output } = project.run(line);
+    for (const line of ['npm init -y', ...(own ?? [`npm install ${DOCUMENTED_URL}`])]) {
+      const { code, output } = project.run(line.replace(DOCUMENTED_URL, `./${archive}`));
       expect(code, output).toBe(0);
     }
     const ran = runAll(path, project);
