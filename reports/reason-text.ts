@@ -59,6 +59,8 @@ export function reasonText(reason: Reason): string {
       return `interrupted after ${formatCount(reason.done)} of ${formatCount(reason.requested, 'run')}${reason.passed ? ', which passed' : ''}`;
     case 'shortened':
       return `interrupted during the first run; this preliminary result covers the first ${formatCount(reason.covered_s)} of ${formatCount(Math.round(reason.duration_s))} s`;
+    case 'other version':
+      return `the failure that ${reason.version === null ? 'an earlier version' : `Foretell ${reason.version}`} recorded did not recur, which does not show that it is fixed`;
   }
 }
 

@@ -42,6 +42,8 @@ export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'f
   readonly remediesMax?: number;
   /** Whether the verdict is that of the measured period alone. */
   readonly isReplay?: boolean;
+  /** The other version that recorded the failure of a replay. Without a failure, the verdict is then inconclusive. */
+  readonly recordedBy?: string | undefined;
   /** Receives an experiment after each of its runs. Its verdict is provisional. */
   readonly onRun?: (experiment: Runs['experiment']) => void;
   /** Receives the final verdict, if it is known before the report is prepared. */
@@ -144,9 +146,11 @@ async function withDecision(
     ...stated,
     hasFixedRuns: !isOpenEnded(request, ran.scenario),
     budget: runner.budget?.left,
+    isReplay: request.isReplay,
+    recordedBy: request.recordedBy,
   };
   const decision = await runProcedure(
-    withSecondSeeds(decide({ ...question, isReplay: request.isReplay }, measured), stated, runner),
+    withSecondSeeds(decide(question, measured), stated, runner),
     stated,
     runner,
   );

@@ -112,6 +112,9 @@ export const reason = z
       covered_s: number('The simulated time that the result covers.'),
       duration_s: number('The duration of a whole run.'),
     }),
+    worded('other version', 'A failure that another version of Foretell recorded did not recur.', {
+      version: textOrNull('That version, or null if the file does not name it.'),
+    }),
   ])
   .describe('A reason why the runs of a scenario do not pass.');
 

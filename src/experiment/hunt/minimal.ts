@@ -12,6 +12,7 @@ import { combineDigests } from '../../kernel/digest.js';
 import { withShortArguments } from '../../kernel/text.js';
 import { firstKeys } from '../../language/keys/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import type { ScenarioFile } from '../../scenario/source.js';
 import { unrepeatable } from '../run/determinism/unrepeatable.js';
 import type { Models } from '../run/simulate.js';
 import { type CaseOptions, type CaseOutcome, runCase } from './case.js';
@@ -120,8 +121,21 @@ export interface Provenance {
   readonly modelPath?: (path: string) => string;
 }
 
-/** Finds the digest in a scenario file. */
-export const DIGEST_LINE = /^# digest ([0-9a-f]{16})\b/m;
+/** Finds the digest in a scenario file, and the version that wrote it. */
+export const DIGEST_LINE = /^# digest ([0-9a-f]{16})\b(?: with foretell ([\w.+-]+))?/m;
+
+/** What the comment of a replay file says about the run that failed. */
+export interface Recording {
+  readonly digest: string | undefined;
+  /** The version that wrote the file, unless it is the running one. */
+  readonly otherVersion: string | undefined;
+}
+
+export function recordingOf(source: ScenarioFile, running: string): Recording {
+  const [, text] = source.sources()[0]!;
+  const [, digest, version] = DIGEST_LINE.exec(text) ?? [];
+  return { digest, otherVersion: version === running ? undefined : version };
+}
 
 /** The text of the scenario file, with a comment about the failure. */
 export function minimalText(

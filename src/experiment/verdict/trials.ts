@@ -88,6 +88,8 @@ export interface Question {
   readonly hasFixedRuns?: boolean;
   /** A replay is never continued, and its faults stay where they are. The same holds for the cases of a hunt, which have no `timing`. */
   readonly isReplay?: boolean | undefined;
+  /** The other version that recorded the failure of a replay. Its run may have been a different one, so a replay cannot pass. */
+  readonly recordedBy?: string | undefined;
   /** The stopping rule of a search, for runs that replace the measured ones. */
   readonly stopping?: Pick<EvaluatorOptions, 'confidence' | 'runsMax' | 'isScreening' | 'deciding'>;
   /**

@@ -59,7 +59,7 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
   const { hasFixedRuns, stopping, budget = Infinity } = question;
   const { scenario, evaluator } = first;
   if (scenario.timing === undefined || question.isReplay || !isComplete(first))
-    return decisionOf(question, first, ofPeriod(first, question, false));
+    return decisionOf(question, first, unlessRecorded(ofPeriod(first, question, false), question));
   const workLeft = Math.min(budget, ceilingOf(scenario) - evaluator.runs.length * costOf(first));
   const inquiry = { ...question, isScreening: Boolean(hasFixedRuns || stopping?.isScreening), workLeft };
   let guards: readonly Reason[] = [];
@@ -81,6 +81,12 @@ const ofPeriod = (measured: Trial, question: Question, isCutShort: boolean): Con
   end: { shown: measured, reasons: reasonsOf(measured, question) },
   isCutShort,
 });
+
+function unlessRecorded(found: Conclusion, { recordedBy }: Question): Conclusion {
+  const { shown, reasons } = found.end;
+  if (recordedBy === undefined || reasons.length > 0) return found;
+  return { ...found, end: { shown, reasons: [{ kind: 'other version', version: recordedBy }] } };
+}
 
 function* examine(first: Trial, inquiry: Inquiry): Procedure<Conclusion> {
   const isBelowFloor = ({ evaluator: { runs, floor } }: Trial) => !inquiry.isScreening && runs.length < floor;

@@ -32,6 +32,8 @@ test.each<[Reason, RegExp]>([
   [{ kind: 'lost', why: 'why', seeds }, /^lost: why \(seeds 2, 3\)$/],
   [{ kind: 'interrupted', done: 7, requested: 5000, passed: true }, /7 of 5,000 runs.* passed$/],
   [{ kind: 'shortened', covered_s: 90, duration_s: 360_000 }, /preliminary .* 90 of 360,000 s$/],
+  [{ kind: 'other version', version: '0.4.0' }, /Foretell 0\.4\.0 recorded did not recur/],
+  [{ kind: 'other version', version: null }, /an earlier version recorded did not recur/],
 ])('the sentence of a reason states its fields: %j', (reason, facts) => {
   expect(reasonText(reason)).toMatch(facts);
 });
