@@ -226,7 +226,10 @@ export function regressionsText({ regressions }: Pick<HuntResult, 'regressions'>
   if (regressions.length === 0) return undefined;
   const bad = regressions.filter(({ verdict }) => verdict !== 'pass').length;
   const all = formatCount(regressions.length, 'past failure');
-  return `Replayed ${all}; ${bad === 0 ? 'all passed' : `${formatCount(bad)} did not pass`}`;
+  const replayed = `Replayed ${all}; ${bad === 0 ? 'all passed' : `${formatCount(bad)} did not pass`}`;
+  const versions = regressions.flatMap(({ verdict, recordedBy }) => (verdict === 'pass' && recordedBy) || []);
+  if (versions.length === 0) return replayed;
+  return `${replayed}. Foretell ${listed([...new Set(versions)])} recorded ${formatCount(versions.length)} of those that passed. Runs differ between versions, so such a pass does not show that the failure is fixed`;
 }
 
 /** Runs without a verdict, by cause. */

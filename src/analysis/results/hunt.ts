@@ -210,7 +210,16 @@ export const huntResult = record('Output of foretell hunt and foretell merge.', 
   failures: list('The distinct kinds of failure, ordered by the first seed that found each.', failure),
   regressions: list(
     'Saved failures from earlier hunts, which were rerun before the new seeds.',
-    record('A past failure.', { file: text('Scenario file of the past failure.'), verdict, reasons }),
+    record('A past failure.', {
+      file: text(
+        'Scenario file of the past failure, or the checkpoint in which another version recorded it.',
+      ),
+      verdict,
+      reasons,
+      recordedBy: text(
+        'The version of Foretell that wrote the scenario file, if it is another one. A pass then does not show that the failure is fixed.',
+      ).exactOptional(),
+    }),
   ),
   conditions: list('The coverage conditions that the models declare, sorted by group and name.', condition),
   required: list(

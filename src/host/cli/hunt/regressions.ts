@@ -2,10 +2,14 @@
  * Runs regression cases before a hunt generates new cases.
  *
  * A regression case is an ordinary scenario file in a folder named `regressions`. It records a seed that once failed.
+ *
+ * A case that another version recorded may no longer reach its failure, and the result says so. Unlike a replay, it can
+ * pass: the verdict of a hunt rests on new cases, and otherwise each upgrade would make every fixed bug inconclusive.
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import type { HuntResult } from '../../../analysis/results/hunt.js';
+import { recordingOf } from '../../../experiment/hunt/minimal.js';
 import type { Runner } from '../../../experiment/run/runs.js';
 import { runScenario } from '../../../experiment/run-scenario.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
@@ -46,7 +50,8 @@ export async function replayCorpus(
     const ran = await runScenario(source, past, {}, runner);
     if (ran === undefined) break;
     const { verdict, reasons } = ran.result;
-    regressions.push({ file: source.file, verdict, reasons });
+    const { otherVersion: recordedBy } = recordingOf(source, runner.version);
+    regressions.push({ file: source.file, verdict, reasons, ...(recordedBy && { recordedBy }) });
   }
   return regressions;
 }
