@@ -35,9 +35,20 @@ export interface HuntRequest extends Partial<Pick<Hunting, 'faults' | 'progress'
   readonly resume?: boolean;
 }
 
+/** Everything besides the build that determines the outcomes of a hunt and their order. */
+export interface HuntInputs {
+  readonly sources: ReturnType<ScenarioFile['sources']>;
+  /** The command of the hunt, without its limits on runs and time. */
+  readonly command: string;
+}
+
 export interface Checkpoints {
   /** The checkpoint to resume from. */
   readonly kept: Checkpoint | undefined;
+  /** Sentences that say why there is none, and what the checkpoints that cannot be used had found. */
+  readonly notes: readonly string[];
+  /** Failures in the checkpoints of other versions. They become part of the result if the hunt finds none itself. */
+  readonly unresolved: HuntResult['regressions'];
   /** Called after each seed and at the end of the hunt. It saves a checkpoint periodically. */
   save(hunt: Hunt, isLast: boolean): void;
 }
@@ -69,17 +80,14 @@ const SEEDS_MAX = 1_000_000_000;
  */
 const EARLY_SEEDS = 10;
 
-/**
- * @param loaded the scenario file with settings applied
- * @param checkpointsOf receives everything that determines the outcomes and their order
- */
+/** @param loaded the scenario file with settings applied */
 export async function runHunt(
   source: ScenarioFile,
   loaded: LoadedScenario,
   request: HuntRequest,
   regressions: HuntResult['regressions'],
   runner: Runner,
-  checkpointsOf: (parts: readonly unknown[]) => Checkpoints,
+  checkpointsOf: (inputs: HuntInputs) => Checkpoints,
 ): Promise<Hunted> {
   const { file } = source;
   const { scenario, models } = loaded;
@@ -103,13 +111,16 @@ export async function runHunt(
     required,
     runner.options.shuffleTies ?? false,
   ];
-  const { kept, save } = checkpointsOf([source.sources(), ...parts, first, all, shard]);
+  const { for: _, ...unlimited } = { ...request, all };
+  const command = rerunOf(file, first, undefined, unlimited, shard, runner.options);
+  const { kept, notes, unresolved, save } = checkpointsOf({ sources: source.sources(), command });
+  for (const note of notes) runner.report(`${file}: ${note}`);
   if (kept)
     search.restore(kept, (seed) => runCase(generateScenario(cases, models, seed), models, runner.options));
   const before = `${file}: ${formatCount(search.done, 'seed')} already completed`;
   if (search.done > seeds.length)
     throw new UsageError(`${before}; request more with --runs, or run the hunt without --resume`);
-  if (request.resume) runner.report(before);
+  if (kept) runner.report(before);
   const point: Point = { ...loaded, name: file, cases };
   const hasFailed = search.found.length > 0 || regressions.some(({ verdict }) => verdict === 'fail');
   const outcomes = outcomesOf(point, seeds, search.done, { ...request, all }, runner);
@@ -136,7 +147,7 @@ export async function runHunt(
       search.result({
         version: runner.version,
         file,
-        regressions,
+        regressions: hasFailed || search.found.length > 0 ? regressions : [...regressions, ...unresolved],
         rerun,
         files: {},
         first,
@@ -229,14 +240,14 @@ export const variations = (
 function rerunOf(
   file: string,
   first: string,
-  count: number,
+  count: number | undefined,
   { seeds, for: time, faults, progress, asIs, all, require, settings }: HuntRequest,
   shard: Shard | undefined,
   { shuffleTies = false }: RunOptions,
 ): string {
   const parts = [
     `foretell hunt ${quoted(file)} --seed ${quoted(first)}`,
-    (time === undefined || seeds !== undefined) && `--runs ${count}`,
+    count !== undefined && (time === undefined || seeds !== undefined) && `--runs ${count}`,
     time !== undefined && `--for ${time / 1000}s`,
     asIs && '--as-is',
     faults && `--faults ${faults.min}..${faults.max}`,
