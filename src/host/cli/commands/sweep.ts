@@ -19,6 +19,7 @@ import type { ScenarioFile } from '../../../scenario/source.js';
 import { loadModels } from '../../files/model-files.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { version } from '../../files/version.js';
+import { whyNotResumed } from '../earlier-sweeps.js';
 import { exitOf } from '../exit.js';
 import { createOutput } from '../output.js';
 import { type Contents, hashOf, homeOf, type OutputOptions, originOf, withReport } from '../results.js';
@@ -51,6 +52,7 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
     const all = formatCount(plan.size, 'point');
     if (resume && store.size > 0)
       process.stderr.write(`${file}: ${store.size} of ${all} already completed\n`);
+    else if (resume) process.stderr.write(`${file}: ${whyNotResumed(stored)}\n`);
     return { store, result: await runSweep(plan, store, runner) };
   });
   if (result === undefined) return exitUnlessInterrupted('inconclusive');
