@@ -6,10 +6,10 @@ import { type Block, blocksOf } from './page.js';
 
 export const PART_FILE = 'blocks.json';
 
-/** Increases with each incompatible change to blocks. */
+/** Releases since 0.4.0 write this format. An incompatible change to blocks needs a new number, and a migration from this one. */
 const FORMAT = 2;
 
-/** The checksum stands in for a schema: only what this version has written is read back. */
+/** The checksum stands in for a schema: only what was written in this format is read back. */
 const checksumOf = (part: unknown): number => hashOf(JSON.stringify([FORMAT, part]));
 
 const withCharts = (part: DocumentPart, svgOf: (name: string) => string): DocumentPart => ({
