@@ -5,7 +5,7 @@ const FIRST_USE = {
   corpus: ['corpus'],
   docs: ['readme', 'reference'],
   'host/testing': ['matchers', 'outside', 'property'],
-  packaging: ['package'],
+  packaging: ['package', 'ways-to-install'],
 };
 
 /** With the servers' tests below, these have a case of each command. */
@@ -23,6 +23,7 @@ const COMMANDS = {
     'start',
     'theory',
     'trace',
+    'users-files',
     'validate',
   ],
   'host/curves': ['command'],

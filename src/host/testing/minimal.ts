@@ -65,7 +65,9 @@ export function writeMinimal(loaded: Loaded, shrunk: Shrunk, out: string, foundB
   const modelPath = (model: string) => modelPathFrom(join(out, name, 'property'), file, model);
   const about = { foundBy, version: version(), signature, modelPath };
   const text = minimalText({ scenario: smallest, minimal }, models, about);
-  using folder = takeFreeFolder(join(out, name, `property-${hash('sha256', text).slice(0, 12)}`), MINIMAL);
+  // The comment says how the case was found, which a replay from its path changes.
+  const ofCase = hash('sha256', text.replace(/^#.*\n/gm, '')).slice(0, 12);
+  using folder = takeFreeFolder(join(out, name, `property-${ofCase}`), MINIMAL);
   folder.add(new Map([[MINIMAL, text]]));
   const path = relative('', join(folder.path, MINIMAL));
   const own = smallest.nodes.filter(({ model }) => model.startsWith('.'));

@@ -4,7 +4,7 @@
  * Runs the built `foretell`.
  */
 import { spawn, spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { projectOutside, QUIET } from '../../support/outside.js';
@@ -89,12 +89,9 @@ test('a results folder that cannot be created is reported before anything runs',
 
 test('the verdict is printed even if the result files cannot be written', () => {
   const file = design('kept', 'ctx.ok(request, null);');
-  const first = foretell('run', file, '--json', '--no-report');
-  const { files } = JSON.parse(first.stdout);
-  // A folder occupies the path of the result file.
-  const blocked = join(folder, 'again/kept', files.result.split('/').at(-2), 'result.json');
-  mkdirSync(blocked, { recursive: true });
-  const { status, stdout, stderr } = foretell('run', file, '--json', '--no-report', '--out', 'again');
+  // Folders and empty files can still be created.
+  const command = 'ulimit -f 0; exec node "$0" run "$1" --json --no-report';
+  const { status, stdout, stderr } = spawnSync('sh', ['-c', command, CLI, file], { cwd: folder, encoding: 'utf8' });
   expect(JSON.parse(stdout).verdict).toBe('pass');
   expect(stderr).toMatch(/result\.json: cannot be written/);
   expect(status).toBe(64);

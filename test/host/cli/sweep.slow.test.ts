@@ -194,7 +194,8 @@ test('runs continue until their mean is precise, for any number of jobs, and too
   const runs = JSON.parse(one.stdout).seeds.length;
   expect(runs).toBeGreaterThan(9);
   expect(one.stderr).toMatch(`queue.yaml: ${runs} runs: mean latency of users is ± `);
-  expect(one.stdout).toBe(run('--runs', String(runs), '--jobs', '1').stdout); // the output equals that of --runs
+  const fixed = JSON.parse(run('--runs', String(runs), '--jobs', '1').stdout);
+  expect({ ...JSON.parse(one.stdout), files: fixed.files }).toEqual(fixed);
   expect(run('--until-ci', '0.1%', '--runs', '12', '--jobs', '1').stderr).toMatch(
     /^queue\.yaml: 12 runs .*maximum.* users .* not within ± 0\.100 %\n$/,
   );

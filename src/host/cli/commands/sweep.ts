@@ -21,6 +21,7 @@ import { openScenario } from '../../files/scenario-file.js';
 import { printError } from '../../files/terminal.js';
 import { version } from '../../files/version.js';
 import { type Contents, takeUnusedFolder } from '../../files/write/folder.js';
+import { whyNotResumed } from '../earlier-sweeps.js';
 import { exitOf } from '../exit.js';
 import { createOutput } from '../output.js';
 import { openResultFolders } from '../result-folders.js';
@@ -56,7 +57,9 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
     const store = openStore(stored, resume, plan.parameters);
     if (store.dropped) printError(`${file}: the last point was saved incompletely and will run again\n`);
     const all = formatCount(plan.size, 'point');
-    if (resume && store.size > 0) printError(`${file}: ${store.size} of ${all} already completed\n`);
+    if (resume && store.size > 0)
+      printError(`${file}: ${store.size} of ${all} already completed\n`);
+    else if (resume) printError(`${file}: ${whyNotResumed(stored)}\n`);
     return { store, result: await runSweep(plan, store, runner) };
   });
   if (result === undefined) return exitUnlessInterrupted('inconclusive');
