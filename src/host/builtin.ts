@@ -3,14 +3,13 @@ import { builtinFamilies as families } from '../../models/index.js';
 import * as reports from '../../reports/pages/index.js';
 import * as sweeps from '../../reports/pages/sweep-page.js';
 import * as parser from '../scenario/parse.js';
-import { RENAMES } from './renames.js';
 
 export type ParseOptions = Omit<parser.ParseOptions, 'families'> &
   Partial<Pick<parser.ParseOptions, 'families'>>;
 
 /** Parses a scenario. Never throws; problems are returned with their positions. */
 export const parseScenario = (text: string, options: ParseOptions): parser.ParseResult =>
-  parser.parseScenario(text, { families, renames: RENAMES, ...options });
+  parser.parseScenario(text, { families, ...options });
 
 export const renderReport: typeof reports.renderReport = (data, options) =>
   reports.renderReport(data, { families, ...options });

@@ -26,19 +26,19 @@ export function changesIn(
   roots: readonly Node[],
   settings: readonly Setting[],
   edited: readonly string[],
-  currentPath: (path: string) => string,
+  declaredPath: (path: string) => string,
 ): Changes {
   const below = (entries: readonly Entry[], name: string) =>
     entries.flatMap(({ key, value }) => (key === name ? entriesIn(value) : []));
-  const keysOf = (entries: readonly Entry[]) => entries.map(({ key }) => currentPath(key));
+  const keysOf = (entries: readonly Entry[]) => entries.map(({ key }) => declaredPath(key));
   const top = roots.flatMap((root) => entriesIn(root));
   const sweep = below(top, 'sweep');
   const alternativesIn = (entries: typeof sweep) =>
     entries.flatMap(({ value }) => entriesIn(value)).flatMap(({ value }) => entriesIn(value));
-  const stated = settings.flatMap(({ path, isStated }) => (isStated ? currentPath(path) : []));
+  const stated = settings.flatMap(({ path, isStated }) => (isStated ? declaredPath(path) : []));
   const set = settings.flatMap(({ path, isStated }) => (isStated ? [] : path));
   const chosen = alternativesIn(sweep.filter(({ key }) => set.includes(key)));
-  const searched = [...[...set, ...edited].map(currentPath), ...keysOf(chosen)];
+  const searched = [...[...set, ...edited].map(declaredPath), ...keysOf(chosen)];
   const hunted = keysOf(below(below(top, 'hunt'), 'vary'));
   const varied = [...stated, ...searched, ...hunted, ...keysOf([...sweep, ...alternativesIn(sweep)])];
   return { varied, stated, searched, hunted };

@@ -36,6 +36,7 @@ import { allFields, type ScenarioContext } from './fields.js';
 import { readKeyClasses } from './key-classes.js';
 import { fullModelName } from './model-names.js';
 import { withRoles } from './node-group.js';
+import { declaredPath, withDeclaredNames } from './other-names.js';
 import { readRegions } from './places/regions.js';
 import { expandStacks, withHintsAboutCopies } from './places/stacks.js';
 import { readClients } from './read/clients.js';
@@ -53,7 +54,6 @@ import { type Check, readSweep, type SweptPath } from './read/sweep.js';
 import { withTiming } from './read/timing.js';
 import { readUnknown } from './read/unknown.js';
 import { reportUnsent, usedOperations } from './read/unsent.js';
-import type { Rename, Warning } from './rename.js';
 import type { Family, Hunting, Scenario } from './scenario.js';
 import {
   applySettings,
@@ -66,7 +66,6 @@ import {
 } from './settings.js';
 import { dailyIn, onOneClock, varies } from './time-of-day.js';
 import { DURATION_MAX } from './timing.js';
-import { currentPath, type FormerName, upgrade } from './upgrade.js';
 
 export interface ParseOptions {
   /** Name of the file for messages, and the default name of the scenario. */
@@ -77,8 +76,6 @@ export interface ParseOptions {
   readonly readFile?: ReadFile | undefined;
   /** The built-in families, and those that the scenario lists under `plugins`. */
   readonly families: readonly Family[];
-  /** Deprecated names that are still accepted. */
-  readonly renames?: readonly Rename[];
   /** The chart names that are valid under `report:`. If omitted, any name is valid. */
   readonly charts?: readonly string[];
   /** Settings to apply to the document before it is read. If there are any, the file's own `sweep` is ignored. */
@@ -102,8 +99,6 @@ export type ParseResult =
       readonly ignored: readonly Ignored[];
       /** The facts that the file must state before its results mean anything. A hunt does not need them. */
       readonly missing: readonly Problem[];
-      /** Uses of deprecated names, sorted by position. */
-      readonly warnings: readonly Warning[];
     }
   | { readonly ok: false; readonly problems: readonly Problem[] };
 
@@ -136,7 +131,7 @@ export function parseScenario(
   }
   const { root, problems, placed, replaced } = applySettings(document.root, settings, text.length);
   if (problems.length > 0) return { ok: false, problems: located(text, placed, file, problems) };
-  const current = upgrade(root, options.renames ?? [], options.models);
+  const current = withDeclaredNames(root, options.models);
   const found = [...current.problems];
   const ignored: Ignored[] = replaced.map(({ setting, by }) => ({
     path: setting.path,
@@ -146,10 +141,9 @@ export function parseScenario(
     ...createParseContext(outside, found),
     fields,
     ...changesIn([document.root, root], settings, options.varied ?? [], (path) =>
-      currentPathIn(root, path, options),
+      declaredPathIn(root, path, options),
     ),
     ignored,
-    used: [...current.used],
   };
   const expanded = expandStacks(context, current.root, options.models);
   const scenario = readScenario(context, expanded, options);
@@ -166,17 +160,16 @@ export function parseScenario(
   const hunt = isValid ? huntOf(context, root, current.root, scenario, options) : undefined;
   if (!isValid || hunt === undefined || found.length > 0) {
     const problemsOf = (changed: Node) => readChanged(context, changed, options).problems;
-    const upgraded = (changed: Node) => upgrade(changed, options.renames ?? [], options.models).root;
+    const declared = (changed: Node) => withDeclaredNames(changed, options.models).root;
     const corrected = withCorrections(
-      { root: current.root, families: options.families, problemsOf, upgraded },
+      { root: current.root, families: options.families, problemsOf, declared },
       found,
     );
     return { ok: false, problems: located(text, placed, file, withHintsAboutCopies(root, corrected)) };
   }
   const ordinary = withOrdinaryDefaults(scenario, expanded, options.models);
   const missing = located(text, placed, file, ordinary.missing);
-  const warnings = warningsOf(text, placed, file, context.used);
-  return { ok: true, scenario: ordinary.scenario, sweep, hunt, ignored, missing, warnings };
+  return { ok: true, scenario: ordinary.scenario, sweep, hunt, ignored, missing };
 }
 
 /**
@@ -200,16 +193,13 @@ export function parseVariant(
     : variant;
 }
 
-/** A parse context that also collects the deprecated names used in the values of `sweep` and `hunt.vary`. */
-type FileContext = ScenarioContext & { readonly used: FormerName[] };
-
-const currentPathIn = (root: Node, path: string, { renames = [], models }: ParseOptions): string =>
-  currentPath(path, renames, (group) =>
+const declaredPathIn = (root: Node, path: string, { models }: ParseOptions): string =>
+  declaredPath(path, (group) =>
     models.get(fullModelName(textIn(root, `nodes.${group}.model`) ?? '', models)),
   );
 
 /** Reads `sweep`; each value is checked by parsing the file with it. */
-function sweepOf(context: FileContext, root: Node, options: ParseOptions): readonly SweptPath[] {
+function sweepOf(context: ScenarioContext, root: Node, options: ParseOptions): readonly SweptPath[] {
   const check: Check = (path, value, offset) =>
     readWith(context, root, { path, value, offset }, options).problems;
   return readSweep(context, childOf(root, 'sweep'), check);
@@ -219,7 +209,7 @@ function sweepOf(context: FileContext, root: Node, options: ParseOptions): reado
  * Reads `hunt`. If there are settings, the varied values are not checked, because the settings may replace them.
  */
 function huntOf(
-  context: FileContext,
+  context: ScenarioContext,
   root: Node,
   current: Node,
   scenario: Scenario,
@@ -232,7 +222,7 @@ function huntOf(
     if (read.scenario !== undefined) variants.push(read.scenario);
     return read.problems;
   };
-  const textAt = (path: string) => textIn(root, path) ?? textIn(current, currentPathIn(root, path, options));
+  const textAt = (path: string) => textIn(root, path) ?? textIn(current, declaredPathIn(root, path, options));
   const around = { scenario, variants, models, textAt, check: settings.length === 0 ? check : undefined };
   return readHunt(context, childOf(current, 'hunt'), around);
 }
@@ -245,7 +235,7 @@ interface Replacement {
 
 /** Parses the file after replacing the value at one path. */
 function readWith(
-  context: FileContext,
+  context: ScenarioContext,
   root: Node,
   { path, value, offset }: Replacement,
   options: ParseOptions,
@@ -254,9 +244,8 @@ function readWith(
   return Array.isArray(set) ? { scenario: undefined, problems: set } : readChanged(context, set, options);
 }
 
-function readChanged(context: FileContext, root: Node, options: ParseOptions) {
-  const current = upgrade(root, options.renames ?? [], options.models);
-  context.used.push(...current.used);
+function readChanged(context: ScenarioContext, root: Node, options: ParseOptions) {
+  const current = withDeclaredNames(root, options.models);
   const problems = [...current.problems];
   const own = { ...context, ...createParseContext(context, problems), ignored: [] };
   const scenario = readScenario(own, expandStacks(own, current.root, options.models), options);
@@ -450,20 +439,6 @@ function located(
     .filter(({ path, ...rest }) => isNew(JSON.stringify([rest, /^(nodes|clients)\./.test(path) || path])))
     .sort(byPosition)
     .slice(0, MOST_PROBLEMS);
-}
-
-function warningsOf(
-  text: string,
-  placed: readonly Placed[],
-  file: string,
-  used: readonly FormerName[],
-): readonly Warning[] {
-  if (used.length === 0) return [];
-  const positionAt = positionsIn(text, placed, file);
-  const distinct = new Map(used.map((each) => [`${each.offset} ${each.from}`, each]));
-  return [...distinct.values()]
-    .sort((a, b) => a.offset - b.offset)
-    .map(({ offset, from, to }) => ({ ...positionAt(offset), from, to }));
 }
 
 /** Converts offsets to positions in the file or in a setting. */

@@ -6,7 +6,6 @@ import type { AnyModel } from '../model/index.js';
 import type { Ignored } from './changes.js';
 import type { Copies } from './places/stacks.js';
 import type { SweptPath } from './read/sweep.js';
-import type { Rename } from './rename.js';
 import type { Family, Hunting, Scenario } from './scenario.js';
 import type { Setting } from './settings.js';
 
@@ -54,8 +53,6 @@ export interface LoadedScenario {
 /** A scenario file that can be loaded repeatedly with different settings. */
 export interface ScenarioFile {
   readonly file: string;
-  /** The deprecated names that the file and its settings may use. */
-  readonly renames: readonly Rename[];
   /** Throws a `UsageError` with all problems of the file and the settings. */
   load(settings?: readonly Setting[]): Promise<LoadedScenario>;
   /** Like `load`, but synchronous. All required models must have been loaded before. */

@@ -49,7 +49,7 @@ test('the model API page lists every exported value', () => {
   );
 });
 
-/** The keys of all mappings and the keywords that are allowed as their values, without deprecated keys. */
+/** The keys of all mappings and the keywords that are allowed as their values. */
 function keywordsIn(schema: Json): readonly string[] {
   if (Array.isArray(schema)) return schema.flatMap(keywordsIn);
   if (typeof schema !== 'object' || schema === null) return [];
@@ -60,10 +60,7 @@ function keywordsIn(schema: Json): readonly string[] {
   const inner = Object.entries(schema).flatMap(([key, value]) =>
     key === 'default' ? [] : keywordsIn(value),
   );
-  const keys = Object.keys(properties).filter(
-    (key) => (properties[key] as { deprecated?: true }).deprecated !== true,
-  );
-  return [...keys, ...choices, ...inner];
+  return [...Object.keys(properties), ...choices, ...inner];
 }
 
 test('every key and keyword of scenario files is in the reference', () => {

@@ -13,7 +13,6 @@ const NAMES = builtinFamilies.flatMap(({ models, keywords: words, charts, sweepC
 
 /** Files that use such a name for something else. */
 const OTHER_MEANINGS: Readonly<Record<string, string>> = {
-  'src/host/renames.ts': 'the table of former names',
   'src/import/manifests.ts': 'the text of the scenario that the import writes',
   'src/import/placeholder.ts': 'the text of the scenario that the import writes',
   'src/import/policies.ts': 'the text of the scenario that the import writes',

@@ -95,16 +95,14 @@ function valueText(property, up) {
   throw new Error(`The reference cannot name this type. Give it a title: ${JSON.stringify(property)}`);
 }
 
-/** A table of the keys of a mapping, without the deprecated ones. */
+/** A table of the keys of a mapping. */
 export function keysTable({ properties, required = [] }, up = '') {
-  const rows = Object.entries(properties)
-    .filter(([, { deprecated }]) => deprecated !== true)
-    .map(([key, property]) => [
-      code(key),
-      plain(property.description),
-      key === 'model' ? `[model name](${up}models/README.md), or a file` : valueText(property, up),
-      required.includes(key) ? 'required' : code(property.default ?? ''),
-      (property.examples ?? []).map(code).join(', '),
-    ]);
+  const rows = Object.entries(properties).map(([key, property]) => [
+    code(key),
+    plain(property.description),
+    key === 'model' ? `[model name](${up}models/README.md), or a file` : valueText(property, up),
+    required.includes(key) ? 'required' : code(property.default ?? ''),
+    (property.examples ?? []).map(code).join(', '),
+  ]);
   return table(['Key', 'Description', 'Value', 'Default', 'Examples'], rows);
 }

@@ -118,7 +118,7 @@ test('an invalid value causes no search', () => {
   const root = { kind: 'map', entries: [], offset: 0 } as const;
   expect(
     withCorrections(
-      { root, families: [], problemsOf: () => expect.unreachable(), upgraded: () => root },
+      { root, families: [], problemsOf: () => expect.unreachable(), declared: () => root },
       problems,
     ),
   ).toBe(problems);

@@ -1,8 +1,7 @@
-/** Short names of models, American spellings and short forms of arrivals give the same scenario, without a warning. */
+/** Short names of models, American spellings, aliases of metrics and short forms of arrivals give the same scenario. */
 import { expect, test } from 'vitest';
-import { RENAMES } from '../../src/host/renames.js';
 import { american } from '../../src/language/spelling.js';
-import { currentExpectation } from '../../src/scenario/upgrade.js';
+import { withDeclaredMetric } from '../../src/scenario/other-names.js';
 import { parsed } from '../support/evaluated.js';
 
 const TEXT = `duration: 60s
@@ -17,11 +16,11 @@ observe: [ error-rate(errors) < 1% ]
 `;
 const MODEL = 'nodes.it.model';
 const ARRIVALS = 'clients.app.arrivals';
+const ALERTS = 'nodes.prom.params.alerts';
 
 function scenarioWith(path: string, value: string) {
   const read = parsed(TEXT, { [path]: value });
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  expect(read.warnings).toEqual([]);
   return read.scenario;
 }
 
@@ -34,6 +33,8 @@ test.each([
     '{ model: caching/cache, params: { hitRatio: 90% } }',
   ],
   ['expect', '[ utilization(api) < 50% ]', '[ utilisation(api) < 50% ]'],
+  ['expect', '[ errors(app) < 1% ]', '[ error-rate(app) < 1% ]'],
+  [ALERTS, '{ down: { when: errors(api) > 1% } }', '{ down: { when: error-rate(api) > 1% } }'],
   ['nodes.scaler.params.metric', 'utilization(api.cores)', 'utilisation(api.cores)'],
   [ARRIVALS, 'ramp(10/s, 50/s, over=1m)', 'profile(0s 10/s, 60s 50/s)'],
   [ARRIVALS, 'ramp(9/s, 0/s, over=5s, at=2s)', 'profile(0s 9/s, 2s 9/s, 7s 0/s)'],
@@ -73,7 +74,30 @@ test('a parameter has an American spelling only if the word has one', () => {
   for (const word of ['rise', 'promise', 'hour', 'resource', 'stalled']) expect(american(word)).toBe(word);
 });
 
+const withParams = (params: string) => TEXT.replace('targets: api', `targets: api, ${params}`);
+
+test.each([
+  ['initialized', 'initialised'],
+  ['initialised', 'initialized'],
+])('--set replaces %s by %s, but a file cannot have both', (first, second) => {
+  const path = `nodes.prom.params.${second}`;
+  const read = parsed(withParams(`${first}: true`), { [path]: 'false' });
+  expect(read.ok && read.scenario.nodes[3]!.params.initialised).toBe(false);
+  expect(parsed(withParams(`${first}: true, ${second}: false`))).toMatchObject({
+    problems: [{ path, received: `both "${first}" and "${second}"` }],
+  });
+});
+
+test('a sweep and a hunt can vary a parameter in its American spelling', () => {
+  const path = 'nodes.prom.params.initialized';
+  const values = `{ ${path}: [ true, false ] }`;
+  expect(parsed(`${TEXT}sweep: ${values}\nhunt: { vary: ${values} }`)).toMatchObject({
+    sweep: [{ path, values: ['true', 'false'] }],
+    hunt: { vary: [{ path, values: ['true', 'false'] }] },
+  });
+});
+
 test('an expectation outside a file accepts other names of its metric, and keeps the name of its group', () => {
-  expect(currentExpectation('errors(errors) < 1%', RENAMES)).toBe('error-rate(errors) < 1%');
-  expect(currentExpectation('utilization(utilization) < 1%', RENAMES)).toBe('utilisation(utilization) < 1%');
+  expect(withDeclaredMetric('errors(errors) < 1%')).toBe('error-rate(errors) < 1%');
+  expect(withDeclaredMetric('utilization(utilization) < 1%')).toBe('utilisation(utilization) < 1%');
 });

@@ -77,6 +77,7 @@ function casesOf({ scenario, settings = [] }, { root: folder, models: builtin, f
   const variants = variations(hunting.vary, settings).map(
     (each) => source.loadWith(models, each, families).scenario,
   );
+  // A checkout of 0.5.0 or earlier also needs the models.
   const readable = readableOf(source, hunting.vary, settings, families, models);
   return { cases: createCases(variants, hunting, models, readable), models };
 }

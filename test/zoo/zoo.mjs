@@ -155,6 +155,6 @@ function readCases(file, { models: builtin, families }) {
   const variants = variations(hunting.vary, []).map(
     (each) => source.loadWith(models, each, families).scenario,
   );
-  const readable = readableOf(source, hunting.vary, [], families, models);
+  const readable = readableOf(source, hunting.vary, [], families);
   return { cases: createCases(variants, hunting, models, readable), programs };
 }

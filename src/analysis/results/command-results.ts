@@ -197,7 +197,7 @@ export const validationResult = record('The output of foretell validate for one 
   file: text('Path of the scenario file.'),
   ok: flag('True if the file has no errors. It may still have warnings.'),
   problems: list('The errors in the file.', fileProblem),
-  warnings: list('Uses of deprecated names.', fileProblem),
+  warnings: list('Settings that have no effect, because of --set.', fileProblem),
 });
 
 export const modelsResult = z

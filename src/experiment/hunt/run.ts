@@ -208,7 +208,7 @@ export async function casesOf(
     variants,
     { ...configured, vary },
     models,
-    readableOf(source, vary, settings, scenario.families, models),
+    readableOf(source, vary, settings, scenario.families),
   );
 }
 

@@ -7,11 +7,11 @@ import { isLoad, requiredOf } from '../../experiment/search/size/slo.js';
 import type { AnyModel } from '../../model/model.js';
 import type { ParamSpec } from '../../model/params.js';
 import { isBounded } from '../../scenario/expectations/bounded.js';
+import { declaredPath } from '../../scenario/other-names.js';
 import { type Copies, copiesOf } from '../../scenario/places/stacks.js';
 import { resizerOf } from '../../scenario/resized.js';
 import { type Setting, withInherited } from '../../scenario/settings.js';
 import { accepts, type LoadedScenario, type ScenarioFile } from '../../scenario/source.js';
-import { currentPath } from '../../scenario/upgrade.js';
 import { type Current, parseVary, textOf, type Varied } from '../../scenario/vary.js';
 import { ScenarioError } from '../files/scenario-file.js';
 import { UsageError } from './exit.js';
@@ -70,7 +70,7 @@ export function readVaried(source: ScenarioFile, vary: string, fixed: readonly S
       loaded.models.get(
         loaded.scenario.nodes.find(({ name }) => name === copiesOf(copies, group)[0])?.model ?? '',
       );
-    const current = (each: string) => currentPath(each, source.renames, modelOf);
+    const current = (each: string) => declaredPath(each, modelOf);
     const path = current(written);
     refuseInitialSize(loaded, path, copies);
     const known = defaultAt(path, modelOf);

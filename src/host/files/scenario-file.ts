@@ -14,12 +14,9 @@ import { withHuntDefaults } from '../../scenario/defaults/apply.js';
 import { formatProblems } from '../../scenario/format-problems.js';
 import { parseScenario, parseVariant, prepare } from '../../scenario/parse.js';
 import { listingOf } from '../../scenario/read/files.js';
-import type { Warning } from '../../scenario/rename.js';
 import type { Family } from '../../scenario/scenario.js';
 import { copiesAfter, type Setting, textAt, valuesIn } from '../../scenario/settings.js';
 import type { LoadedScenario, ModelFiles, ModuleFile, ScenarioFile } from '../../scenario/source.js';
-import { currentPath } from '../../scenario/upgrade.js';
-import { RENAMES } from '../renames.js';
 import { checkReadable } from './confinement.js';
 import type { Decompressors } from './decompress.js';
 import { problemOfFamily } from './family-problems.js';
@@ -27,7 +24,7 @@ import { type LoadedModels, loadModels } from './model-files.js';
 import { readListing } from './program-files.js';
 import { readText } from './read-write.js';
 import { readKeys } from './trace-file.js';
-import { printNoEffect, printWarning } from './warnings.js';
+import { printNoEffect } from './warnings.js';
 
 /** The maximum size of a scenario file. The parser has the same limit; checking it here avoids reading a huge file. */
 const MAX_SCENARIO_BYTES = 2 ** 20;
@@ -45,24 +42,24 @@ export class ScenarioError extends UsageError {
   }
 }
 
-/** Opens a scenario file. Throws {@link UsageError} if it cannot be read. Each load passes its warnings to `warn`. */
-export const openScenario = (file: string, warn: (warning: Warning) => void = printWarning): ScenarioFile =>
-  open(file, warn, (...input) => {
+/** Opens a scenario file. Throws {@link UsageError} if it cannot be read. */
+export const openScenario = (file: string): ScenarioFile =>
+  open(file, (...input) => {
     const parsed = parseVariant(...input);
     return parsed.ok && parsed.missing.length > 0 ? { ok: false, problems: parsed.missing } : parsed;
   });
 
 /** Like {@link openScenario}, with the defaults of hunts and property tests. */
 export const openForHunt = (file: string): ScenarioFile =>
-  open(file, printWarning, (...input) => {
+  open(file, (...input) => {
     const parsed = parseScenario(...input);
     return parsed.ok ? { ...parsed, scenario: withHuntDefaults(parsed.scenario) } : parsed;
   });
 
 /** Like {@link openScenario}, for a test, which may either run or hunt. All settings count as stated. */
-export const openForTest = (file: string): ScenarioFile => open(file, printWarning, parseScenario);
+export const openForTest = (file: string): ScenarioFile => open(file, parseScenario);
 
-function open(file: string, warn: (warning: Warning) => void, read: typeof parseScenario): ScenarioFile {
+function open(file: string, read: typeof parseScenario): ScenarioFile {
   const text = readText(file, MAX_SCENARIO_BYTES);
   const data = new Map<string, string | undefined>();
   const own = new Map<string, string>();
@@ -84,29 +81,19 @@ function open(file: string, warn: (warning: Warning) => void, read: typeof parse
     modelFiles: ModelFiles,
     settings: readonly Setting[],
   ): LoadedScenario => {
-    const options = {
-      file,
-      models,
-      families,
-      readFile,
-      renames: RENAMES,
-      charts: chartNames(families),
-      settings,
-    };
+    const options = { file, models, families, readFile, charts: chartNames(families), settings };
     if (!prepared.has(families)) {
       checkPlugins(families, modelFiles.plugins);
       prepared.set(families, prepare(text, options));
     }
     const parsed = read(text, options, prepared.get(families));
     if (!parsed.ok) throw new ScenarioError(parsed.problems, text);
-    const { scenario, sweep, hunt, warnings, ignored, missing } = parsed;
-    for (const warning of warnings) warn(warning);
+    const { scenario, sweep, hunt, ignored, missing } = parsed;
     for (const { warning } of ignored) if (warning !== undefined) printNoEffect(file, warning);
     return { scenario, models, modelFiles, sweep, hunting: hunt, ignored, missing };
   };
   return {
     file,
-    renames: RENAMES,
     async load(settings = []) {
       if ([text, ...settings.map(({ value }) => value)].some((each) => /\btrace\s*\(/.test(each)))
         decompressors ??= await (await import('./decompress.js')).loadDecompressors();
@@ -173,7 +160,7 @@ function modelFilesIn(file: string, text: string) {
   const uncommented = withoutComments(text);
   return (settings: readonly Setting[]): ModelFiles => {
     const texts = [uncommented, ...settings.map(({ path, value }) => `${path.split('.').at(-1)}: ${value}`)];
-    const replaced = settings.findLast(({ path }) => currentPath(path, RENAMES) === 'plugins');
+    const replaced = settings.findLast(({ path }) => path === 'plugins');
     const plugins = replaced === undefined ? written : pluginsOf(file, `plugins: ${replaced.value}`);
     const named = (keys: string) => modulesIn(pathsUnder(keys, texts.join('\n')), dirname(file));
     return { own: named('model'), plugins, programs: named('code|driver') };
@@ -221,9 +208,7 @@ function pluginPaths(text: string): readonly string[] {
   const read = readDocument(text);
   const root = read.ok && read.root.kind === 'map' ? read.root.entries : [];
   return root
-    .flatMap(({ key, value }) =>
-      currentPath(key, RENAMES) === 'plugins' && value.kind === 'list' ? value.items : [],
-    )
+    .flatMap(({ key, value }) => (key === 'plugins' && value.kind === 'list' ? value.items : []))
     .flatMap((item) => (item.kind === 'scalar' ? [item.text] : []));
 }
 

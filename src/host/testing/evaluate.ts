@@ -13,10 +13,9 @@ import { checking, type Trial } from '../../experiment/verdict/trials.js';
 import { UsageError } from '../../kernel/thrown.js';
 import { type Expectation, keywordAndDataOf } from '../../scenario/expectations/index.js';
 import { formatProblems } from '../../scenario/format-problems.js';
+import { withDeclaredMetric } from '../../scenario/other-names.js';
 import { readExpectation } from '../../scenario/read-expectation.js';
 import { isDecidableWithRates } from '../../scenario/recurring.js';
-import { currentExpectation } from '../../scenario/upgrade.js';
-import { RENAMES } from '../renames.js';
 import { evaluatorOf, outcomeOfRun, type Run, type Runnable } from './run.js';
 
 /** The result of an expectation over several runs. */
@@ -38,7 +37,7 @@ export interface EvaluatedExpectation {
 
 /** Parses an expectation and resolves its names. Throws {@link UsageError}. */
 export function expectationOf(written: string, { scenario, models }: Runnable): Expectation {
-  const text = currentExpectation(written, RENAMES);
+  const text = withDeclaredMetric(written);
   const read = readExpectation(text, scenario, models);
   if (read.ok && scenario.timing?.recurring && !isDecidableWithRates(read.value))
     throw new UsageError(`${text} has no error budget, so it cannot be decided for faults with an mtbf`);

@@ -84,7 +84,7 @@ export function loadScenario(file: string | URL, { set = {}, models: given = {} 
     ...(missing.length > 0 && { missing: new ScenarioError(missing, source.sources()[0]![1]) }),
     settings: settings.map(({ path: at, value }) => `${at}=${value}`),
     get cases() {
-      const readable = readableOf(source, vary, settings, families, models);
+      const readable = readableOf(source, vary, settings, families);
       cases ??= createCases(variants, { ...hunting, vary }, models, readable);
       return cases;
     },

@@ -106,7 +106,7 @@ function carriedParams(draft: Draft, { model }: Hit, { name, params }: Written, 
   const path = `nodes.${name}.params`;
   const specs = draft.families.flatMap(({ models }) => models).find((each) => each.name === model)?.params;
   const root = params && withValue(draft.root, path, flowText(params));
-  const current = (root && nodeIn(draft.upgraded(root), path)) ?? params;
+  const current = (root && nodeIn(draft.declared(root), path)) ?? params;
   const stated = entriesIn(current).map(({ key, value }) => ({ key, text: flowText(value) }));
   // In `rateLimit: 40/s`, the last word says what the value is.
   if (params !== undefined && params.kind !== 'map' && !['true', ''].includes(flowText(params)))

@@ -30,6 +30,8 @@ interface MetricKeyword extends Keyword {
   readonly name: Metric['kind'];
   /** The name in files, if it differs. `p99` stands for all percentiles. */
   readonly shown?: string;
+  /** Further names that files may use. */
+  readonly aliases?: readonly string[];
   /** The unit of the metric, or `undefined` for a plain number. */
   readonly unit: QuantityKind | undefined;
   readonly of: 'clients' | 'stations' | 'both';
@@ -71,7 +73,8 @@ export const METRICS: readonly MetricKeyword[] = [
   {
     name: 'errors',
     shown: 'error-rate',
-    about: 'The fraction of operations that did not succeed.',
+    aliases: ['errors'],
+    about: 'The fraction of operations that did not succeed. It can also be written `errors`.',
     example: 'error-rate(app) < 1%',
     unit: 'ratio',
     of: 'clients',

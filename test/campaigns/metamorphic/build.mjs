@@ -31,7 +31,7 @@ export async function openBuild(checkout, folder) {
     writeFileSync(join(folder, 'design.yaml'), yamlOf(design));
     return join(folder, 'design.yaml');
   };
-  const open = (design) => api.openScenario(fileOf(design), () => {});
+  const open = (design) => api.openScenario(fileOf(design));
   return {
     api,
     checkout,

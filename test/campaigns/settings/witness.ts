@@ -3,7 +3,6 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { builtinFamilies as families } from '../../../models/index.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
-import { RENAMES } from '../../../src/host/renames.js';
 import type { AnyModel } from '../../../src/model/index.js';
 import { parseScenario, prepare } from '../../../src/scenario/parse.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
@@ -83,7 +82,7 @@ export function parse(models: Models, file: string, values: Place['settings']) {
   }
   const { text, parts } = prepared.get(file)!;
   const settings = Object.entries(values).map(([path, value]) => ({ path, value }));
-  return parseScenario(text, { file, models, readFile, families, renames: RENAMES, settings }, parts);
+  return parseScenario(text, { file, models, readFile, families, settings }, parts);
 }
 
 /** These sections do not shape a run, and may refer to something that an extreme value removes. */

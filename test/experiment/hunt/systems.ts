@@ -26,12 +26,12 @@ export function read(text: string, settings: readonly Setting[] = []): System {
 export function casesOf(text: string, settings: readonly Setting[] = []): Cases {
   const { hunting } = read(text, settings);
   const variants = variations(hunting.vary, settings).map((each) => read(text, each).scenario);
-  const source = { file: 'x.yaml', renames: [], sources: () => [['x.yaml', text]] as const };
+  const source = { file: 'x.yaml', sources: () => [['x.yaml', text]] as const };
   return createCases(
     variants,
     hunting,
     models,
-    readableOf(source, hunting.vary, settings, variants[0]!.families, models),
+    readableOf(source, hunting.vary, settings, variants[0]!.families),
   );
 }
 

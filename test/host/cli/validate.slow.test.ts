@@ -32,6 +32,12 @@ test('a valid file gets one line, and an invalid one does not hide it', () => {
   expect(both.stderr).toContain('bad.yaml:3:');
 });
 
+test('--json lists a setting without effect as a warning', () => {
+  expect(resultsOf(good, '--set', 'nodes.db.count=5', '--set', 'nodes.db.count=7')).toMatchObject([
+    { ok: true, warnings: [{ path: 'nodes.db.count', received: expect.stringContaining('has no effect') }] },
+  ]);
+});
+
 test('--json reports positions, and errors in sweeps, hunts, models and missing files', () => {
   writeFileSync(join(DIR, 'broken.mjs'), 'export const = 1;');
   const results = resultsOf(
@@ -48,7 +54,7 @@ test('--json reports positions, and errors in sweeps, hunts, models and missing 
   ]);
 });
 
-test('every product snippet is valid and uses no deprecated name', () => {
+test('every product snippet is valid', () => {
   const products = builtinFamilies.flatMap((family) => family.products);
   const files = products.map(({ snippet }, i) =>
     file(`${i}.yaml`, `nodes:\n${snippet.replace(/^/gm, '  ')}`),

@@ -300,6 +300,14 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     await waitForText(where, why);
   });
 
+  test('a link with a name that only earlier versions know opens with its text and the usual error', async () => {
+    const text = SHOP.replace('threads: 4', 'threads: 4, queue: 5');
+    await goTo(linkTo(text));
+    await waitForText('#problems', /Line 6: expected .*"queue"/);
+    await waitForText('.cm-content', 'threads: 4, queue: 5');
+    expect(await saved('Save YAML')).toBe(text);
+  });
+
   test('a file without a duration gets more runs, and their command gives the same result', async () => {
     writeFileSync(join(folder, 'times.txt'), '1ms\n2ms\n15ms\n');
     writeFileSync(

@@ -240,8 +240,3 @@ describe('hunts', () => {
     ]);
   });
 });
-
-test('the former name messaging/database selects this model', () => {
-  const read = parsed(system('').replace('model: database', 'model: messaging/database'));
-  expect(read.ok && read.scenario.nodes[0]!.model).toBe('database');
-});

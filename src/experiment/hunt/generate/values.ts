@@ -5,11 +5,9 @@
 
 import { type Choose, oneOf, spread } from '../../../kernel/choose.js';
 import { parseScenario } from '../../../scenario/parse.js';
-import type { Rename } from '../../../scenario/rename.js';
 import type { Family, Hunting, Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
-import { upgraded } from '../../../scenario/upgraded-text.js';
 import { textOf, type Varied } from '../../../scenario/vary.js';
 import type { Models } from '../../run/simulate.js';
 
@@ -20,8 +18,6 @@ export interface Readable {
   readonly texts: readonly (readonly [path: string, text: string])[];
   readonly settings: readonly Setting[];
   readonly families: readonly Family[];
-  /** The deprecated key names that are still accepted in settings and varied values. */
-  readonly renames: readonly Rename[];
 }
 
 /** Maximum number of attempts to draw a valid combination. */
@@ -29,26 +25,20 @@ const TRIES = 20;
 
 /** The data for parsing the file again, or `undefined` if it has no ranges. */
 export function readableOf(
-  source: Pick<ScenarioFile, 'file' | 'sources' | 'renames'>,
+  source: Pick<ScenarioFile, 'file' | 'sources'>,
   vary: Hunting['vary'],
   settings: readonly Setting[],
   families: readonly Family[],
-  models: Models,
 ): Readable | undefined {
   if (vary.every(({ range }) => range === undefined)) return undefined;
-  // Upgrade former names in the file here, because a rename may contain a function, which cannot be sent to a thread.
-  const texts = source
-    .sources()
-    .map(([path, text], i) => [path, i === 0 ? upgraded(text, source.renames, models) : text] as const);
-  const renames = source.renames.filter((rename) => !('convert' in rename));
-  return { file: source.file, texts, settings, families, renames };
+  return { file: source.file, texts: source.sources(), settings, families };
 }
 
 /** Draws the varied values and parses the scenario with them. Returns `undefined` if no valid combination was found. */
 export function generateVariant(
   choose: (purpose: string) => Choose,
   vary: Hunting['vary'],
-  { file, texts, settings, families, renames }: Readable,
+  { file, texts, settings, families }: Readable,
   models: Models,
 ): Scenario | undefined {
   const [[, text] = ['', '']] = texts;
@@ -58,14 +48,7 @@ export function generateVariant(
     const drawn = choices.map(({ path, values, range, choose: by }): Setting => {
       return { path, value: range === undefined ? oneOf(by, values) : textOf(range, drawNumber(by, range)) };
     });
-    const read = parseScenario(text, {
-      file,
-      models,
-      families,
-      renames,
-      readFile,
-      settings: [...settings, ...drawn],
-    });
+    const read = parseScenario(text, { file, models, families, readFile, settings: [...settings, ...drawn] });
     if (read.ok) return read.scenario;
   }
   return undefined;

@@ -13,7 +13,6 @@ import { keywordsOf, modelsOf } from '../../../scenario/family.js';
 import { modelsNamed } from '../../../scenario/model-names.js';
 import { PROGRAMS, programOf } from '../../../sim/calls/programs.js';
 import { STEPS } from '../../../sim/steps/index.js';
-import { RENAMES } from '../../renames.js';
 import { UsageError } from '../exit.js';
 import { describeLibrary, librariesText, libraryText } from '../libraries.js';
 import { known } from '../option-values.js';
@@ -60,9 +59,8 @@ export function builtinModel(name: string): AnyModel {
   return builtinModels[names.indexOf(known('model', fullName(name), names))]!;
 }
 
-/** Resolves a former or short name of a model, and returns any other name unchanged. */
-function fullName(written: string): string {
-  const name = RENAMES.find(({ kind, from }) => kind === 'model' && from === written)?.to ?? written;
+/** Resolves a short name of a model, and returns any other name unchanged. */
+function fullName(name: string): string {
   const found = modelsNamed(name, modelsOf(builtinFamilies));
   if (found.length > 1) throw new UsageError(`several models are named "${name}"; write ${oneOf(found)}`);
   return found[0] ?? name;

@@ -3,10 +3,9 @@ import type { ValidationResult } from '../../../analysis/results/command-results
 import { variations } from '../../../experiment/hunt/run.js';
 import { planSweep } from '../../../experiment/search/sweep/plan.js';
 import type { Problem } from '../../../language/problem.js';
-import type { Warning } from '../../../scenario/rename.js';
+import type { Ignored } from '../../../scenario/changes.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { openScenario, ScenarioError } from '../../files/scenario-file.js';
-import { printWarning } from '../../files/warnings.js';
 import { EXIT } from '../exit.js';
 import { settingsOf } from '../settings.js';
 import { mistakeOf } from '../user-errors.js';
@@ -19,7 +18,7 @@ export async function validate(
   const settings = settingsOf(set);
   let code: number = EXIT.pass;
   for (const file of files) {
-    const { problems, warnings, message } = await inspect(file, settings, json);
+    const { problems, warnings, message } = await inspect(file, settings);
     const ok = problems.length === 0;
     if (!ok) code = EXIT.usage;
     const result: ValidationResult = {
@@ -39,25 +38,11 @@ export async function validate(
  * Loads the file with its models, and the variants that `sweep` and `hunt` would load before their first run. With
  * `stated` settings, it loads only the scenario that `run` would.
  */
-async function inspect(file: string, stated: readonly Setting[], json = false) {
-  const warnings: Problem[] = [];
-  const warn = (warning: Warning) => {
-    const { from, to, ...position } = warning;
-    // Skip duplicates. A warning about a value from `sweep` or `hunt` is also reported with its position in the file.
-    const isKnown = warnings.some(({ line, column }) => line === position.line && column === position.column);
-    if (stated.length === 0 && (isKnown || position.setting !== undefined)) return;
-    warnings.push({
-      ...position,
-      path: '',
-      expected: to,
-      received: from,
-      hint: `"${from}" is deprecated; use "${to}"`,
-    });
-    if (!json) printWarning(warning);
-  };
+async function inspect(file: string, stated: readonly Setting[]) {
   try {
-    const source = openScenario(file, warn);
+    const source = openScenario(file);
     const loaded = await source.load(stated);
+    const warnings = (loaded.ignored ?? []).flatMap((each) => noEffect(file, each));
     if (stated.length > 0) return { problems: [], warnings, message: '' };
     if (loaded.sweep.length > 0) await planSweep(source, [], {});
     for (const settings of variations(loaded.hunting.vary, [])) await source.load(settings);
@@ -66,7 +51,7 @@ async function inspect(file: string, stated: readonly Setting[], json = false) {
     const message = mistakeOf(error, file);
     if (message === undefined) throw error;
     const problems = error instanceof ScenarioError ? error.problems : [ofWholeFile(file, message)];
-    return { problems, warnings, message };
+    return { problems, warnings: [], message };
   }
 }
 
@@ -79,6 +64,11 @@ const ofWholeFile = (file: string, received: string): Problem => ({
   received,
   hint: undefined,
 });
+
+const noEffect = (file: string, { path, warning }: Ignored): Problem[] =>
+  warning === undefined
+    ? []
+    : [{ ...ofWholeFile(file, warning), path, expected: 'a setting that has an effect' }];
 
 /** Converts a problem to JSON. A problem in a swept value has no position in the file, so it gets line 1, column 1. */
 const asJson = ({ file, setting, line, column, path, expected, received, hint }: Problem) => ({

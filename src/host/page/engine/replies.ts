@@ -22,7 +22,6 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import { copiesAfter, type Setting, valuesIn } from '../../../scenario/settings.js';
 import { NO_MODEL_FILES } from '../../../scenario/source.js';
 import { asSimulated } from '../../../scenario/timing.js';
-import { RENAMES } from '../../renames.js';
 import type { Reply, Request } from '../messages.js';
 import { metricsOf } from './metrics.js';
 import { outlineOf } from './outline.js';
@@ -87,7 +86,6 @@ function parse({ file, text, data, varied }: PendingRequest, settings: readonly 
     models: MODELS,
     readFile: (path) => files.get(path),
     families: builtinFamilies,
-    renames: RENAMES,
     charts: chartNames(builtinFamilies),
     settings,
     varied,
