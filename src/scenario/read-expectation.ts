@@ -33,7 +33,7 @@ export function readExpectation(
   const item: Node = { kind: 'scalar', value: text, text, offset: 0, exact: true };
   const list: Node = { kind: 'list', items: [item], offset: 0 };
   const [value] = readExpectations(
-    { ...context, keyClasses: scenario.keyClasses },
+    { ...context, keyClasses: scenario.keyClasses, operations: scenario.operations },
     list,
     groupsOf(scenario, models),
     scenario.nodes,

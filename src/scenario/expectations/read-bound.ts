@@ -103,6 +103,8 @@ export interface Known {
   /** The measured resources of each node group that was parsed without errors, by name. */
   readonly resources: ReadonlyMap<string, Readonly<Record<string, Resource>>>;
   readonly bandwidths: ReadonlyMap<string, Bandwidth | undefined>;
+  /** The operations that the file declares. `undefined` if it has a custom model, whose jobs may have any class. */
+  readonly declared: readonly string[] | undefined;
 }
 
 /** Resolves the names in a bound, or returns what is wrong with them. */
@@ -373,11 +375,14 @@ function ofStation(bound: Bound, group: Group, known: Known): Bound | Misuse {
     };
   // Otherwise `db.lag`, which is short for the measure `db.replication-lag`, would be read as a class of jobs.
   const meant = Object.keys(measuresOf(group)).find((name) => name.endsWith(`-${part}`));
-  if (meant !== undefined && jobClass === part && !isOperation(part!, known))
+  const isUnknown = part !== undefined && jobClass === part && !isOperation(part, known);
+  if (isUnknown && (meant !== undefined || rejects(group, part, known)))
     return {
-      keyword: part!,
+      keyword: part,
       expected: `a measure, a resource or an operation of ${of}`,
-      hint: `did you mean ${of}.${meant}?`,
+      hint: meant
+        ? `did you mean ${of}.${meant}?`
+        : `run foretell models ${group.model!.name} for its measures`,
     };
   const named =
     resource === undefined ? impliedResource(metric, statistic, specs, metersOf(group, known)) : { resource };
@@ -446,6 +451,12 @@ function ofBandwidth(read: Bound | Measured, group: Group, known: Known): Bound 
     hint: `such as utilisation(${group.name}.${resource}) < 70%, with bandwidth: 1Gbps`,
   };
 }
+
+/** Whether the group is a store that never receives this operation. Other models may also work on messages and records. */
+const rejects = ({ model }: Group, name: string, { declared }: Known): boolean => {
+  const accepted = Object.keys(model?.operations ?? {});
+  return accepted.includes('write') && declared !== undefined && ![...accepted, ...declared].includes(name);
+};
 
 const isOperation = (name: string, { groups }: Known): boolean =>
   [...groups.values()].some(({ operations }) => operations?.includes(name));

@@ -39,6 +39,9 @@ export function readExpectations(
     }),
   );
   const bandwidths = new Map(nodes.map(({ name, bandwidth }) => [name, bandwidth]));
+  const isCustom = nodes.some(({ model }) => model.startsWith('.'));
+  const operations = isCustom ? undefined : Object.keys(context.operations ?? {});
+  const known = { groups, resources, bandwidths, keyClasses: context.keyClasses, declared: operations };
   const broken = [...groups.values()].filter(
     ({ name, kind }) => kind === 'nodes' && nodes.every((each) => each.name !== name),
   );
@@ -70,9 +73,7 @@ export function readExpectations(
       measured !== undefined &&
       measured > 0 &&
       misfitOf(read.value, measured);
-    const named =
-      misfit ||
-      resolveExpectation(read.value, { groups, resources, bandwidths, keyClasses: context.keyClasses });
+    const named = misfit || resolveExpectation(read.value, known);
     // An invalid group may have had prices.
     const isCost = 'kind' in named && named.kind === 'cost' && broken.length === 0;
     const resolved =

@@ -12,5 +12,5 @@ faults:
   - { at: 1s, slow: db/1, by: 20ms }
   - { at: 1s, clock: db/1 }
   - { at: 1s, disk: db/1, sinc: 50ms }
-  - { at: 1s, ask: leader(db) }
+  - { at: 1s, request: leader(db) }
   - { at: 1s, restart: db/1, for: 5s }

@@ -14,7 +14,7 @@ nodes:
           - compute: 3ms
           - first 3 of: [ call db, wait 1 ms ]
           - by chance: { 90%: [ call db ], 20%: [ call lb ] }
-          - answer yes
+          - respond yes
           - repeat often: [ wait 1ms ]
           - { call db: , fail 1%: }
   b: { model: service/balancer, params: { operations: { first one: [ compute 1ms ], other: } } }

@@ -99,7 +99,7 @@ test('a cache that recognises no operation as a read gets a warning', () => {
 });
 
 test('a warm start has a high hit ratio, and raises no alarm', () => {
-  const result = resultOf({ params: { start: 'auto' }, users: FILLING });
+  const result = resultOf({ params: { start: 'warm' }, users: FILLING });
   expect(meanIn(result, 'hit')).toBeGreaterThan(0.9);
   expect(warningKinds(result)).toEqual([]);
 });

@@ -2,7 +2,7 @@ nodes:
   db: { model: consensus/raft, count: 3 }
 clients:
   app: { target: db, arrivals: poisson(100/s) }
-judge:
+observe:
   - linearizable(ap)
   - liniarizable(app)
   - { p99: 3ms }
