@@ -1,7 +1,7 @@
 /** Says why `sweep --resume` has nothing to continue from. Each version, scenario and set of options has a folder of its own. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { readText } from '../files/read-write.js';
+import { readText } from '../files/read.js';
 import { version } from '../files/version.js';
 
 const RESULT_BYTES_MAX = 2 ** 28;

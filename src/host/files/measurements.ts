@@ -5,7 +5,7 @@ import { pipeline, type Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { Found } from '../../import/found.js';
 import { FileReader } from '../../import/read-file.js';
-import { statOf } from './read-write.js';
+import { statOf } from './read.js';
 
 const CHUNK = 2 ** 18;
 

@@ -22,7 +22,7 @@ import type { Decompressors } from './decompress.js';
 import { problemOfFamily } from './family-problems.js';
 import { type LoadedModels, loadModels } from './model-files.js';
 import { readListing } from './program-files.js';
-import { readText } from './read-write.js';
+import { readText } from './read.js';
 import { readKeys } from './trace-file.js';
 import { printNoEffect } from './warnings.js';
 

@@ -7,7 +7,7 @@ import type { Stated } from '../traces/columns.js';
 import { KeyNumbers } from '../traces/key-numbers.js';
 import { readTrace, type Trace } from '../traces/trace.js';
 import type { Decompressors } from './decompress.js';
-import { reason } from './read-write.js';
+import { reason } from './read.js';
 
 const CHUNK_BYTES = 2 ** 16;
 

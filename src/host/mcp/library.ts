@@ -8,7 +8,7 @@ import { searchIndex } from '../../language/search.js';
 import { PROGRAMS } from '../../sim/calls/programs.js';
 import { named } from '../cli/commands/models.js';
 import { PRODUCT_NAMES } from '../cli/products.js';
-import { readText } from '../files/read-write.js';
+import { readText } from '../files/read.js';
 import { inPackage } from '../files/version.js';
 import { EXAMPLE } from './scenario-input.js';
 

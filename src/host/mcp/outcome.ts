@@ -9,7 +9,7 @@ import { remedy } from '../../analysis/results/advice.js';
 import { validationResult } from '../../analysis/results/command-results.js';
 import type { TypeOf } from '../../analysis/results/definition.js';
 import { EXIT } from '../cli/exit.js';
-import { readText } from '../files/read-write.js';
+import { readText } from '../files/read.js';
 import type { Exited } from './child.js';
 import type { Answer } from './messages.js';
 

@@ -91,7 +91,10 @@ test('the verdict is printed even if the result files cannot be written', () => 
   const file = design('kept', 'ctx.ok(request, null);');
   // Folders and empty files can still be created.
   const command = 'ulimit -f 0; exec node "$0" run "$1" --json --no-report';
-  const { status, stdout, stderr } = spawnSync('sh', ['-c', command, CLI, file], { cwd: folder, encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync('sh', ['-c', command, CLI, file], {
+    cwd: folder,
+    encoding: 'utf8',
+  });
   expect(JSON.parse(stdout).verdict).toBe('pass');
   expect(stderr).toMatch(/result\.json: cannot be written/);
   expect(status).toBe(64);

@@ -6,7 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { closeSync, openSync, readSync, unlinkSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { reason } from '../../files/read-write.js';
+import { reason } from '../../files/read.js';
 import { KeyMap, sampleHashOf } from '../../traces/key-map.js';
 import { BATCH, READ, type Requests } from '../../traces/requests.js';
 import { UsageError } from '../exit.js';

@@ -4,7 +4,7 @@ import { isatty } from 'node:tty';
 import { createStreams } from '../../../kernel/random.js';
 import { type Keys, keyPicker, parseKeys } from '../../../language/keys/index.js';
 import { NOTHING_OUTSIDE } from '../../../language/outside.js';
-import { statOf } from '../../files/read-write.js';
+import { statOf } from '../../files/read.js';
 import { openTrace } from '../../files/trace-file.js';
 import { BATCH, DELETE, Requests } from '../../traces/requests.js';
 import type { Trace } from '../../traces/trace.js';

@@ -3,7 +3,7 @@
 import { type ReadOptions, readHistory } from '../../../analysis/history/read-history.js';
 import { worst } from '../../../analysis/verdict.js';
 import type { Json } from '../../../kernel/json.js';
-import { readText } from '../../files/read-write.js';
+import { readText } from '../../files/read.js';
 import { printJson, printText } from '../../files/terminal.js';
 import { checkNames, checksOf, notesOnFlags } from '../check/checks.js';
 import { type CountingFlags, checkCountingOf } from '../check/counting.js';

@@ -11,7 +11,7 @@ import { huntSummary } from '../../../../reports/pages/hunt-page.js';
 import type { FailureGroup, HuntResult } from '../../../analysis/results/hunt.js';
 import { mergeHunts } from '../../../experiment/hunt/merge.js';
 import { quoted } from '../../../kernel/text.js';
-import { readText } from '../../files/read-write.js';
+import { readText } from '../../files/read.js';
 import type { Contents } from '../../files/write/folder.js';
 import { type CiOptions, checkCiOptions, reportToCi, sourceOf } from '../ci.js';
 import { exitOf, UsageError } from '../exit.js';

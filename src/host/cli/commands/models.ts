@@ -13,6 +13,7 @@ import { keywordsOf, modelsOf } from '../../../scenario/family.js';
 import { modelsNamed } from '../../../scenario/model-names.js';
 import { PROGRAMS, programOf } from '../../../sim/calls/programs.js';
 import { STEPS } from '../../../sim/steps/index.js';
+import { printJson, printText } from '../../files/terminal.js';
 import { UsageError } from '../exit.js';
 import { describeLibrary, librariesText, libraryText } from '../libraries.js';
 import { known } from '../option-values.js';
@@ -26,7 +27,8 @@ export function models(name: string | undefined, options: { readonly json?: bool
           `${listing()}\n${librariesText()}`,
         ]
       : named(name);
-  process.stdout.write(options.json ? `${JSON.stringify(json)}\n` : text);
+  if (options.json) printJson(json);
+  else printText(text);
 }
 
 /** The model's name and the names of its `like` presets, with and without versions. */

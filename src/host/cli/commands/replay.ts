@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import type { Result } from '../../../analysis/results/result.js';
 import { type Recording, recordingOf } from '../../../experiment/hunt/minimal.js';
 import { openScenario } from '../../files/scenario-file.js';
+import { printError } from '../../files/terminal.js';
 import { version } from '../../files/version.js';
 import { EXIT, exitOf, UsageError } from '../exit.js';
 import { withRunner } from '../runner.js';
@@ -25,7 +26,7 @@ export async function replay(path: string, options: RunOptions & TraceOptions): 
   const recorded = recordingOf(openScenario(file), version());
   const { otherVersion } = recorded;
   if (otherVersion !== undefined)
-    process.stderr.write(
+    printError(
       `${file}: written by Foretell ${otherVersion}, and this is ${version()}, so the run may differ from the recorded one\n`,
     );
   if (options.trace) {
@@ -37,7 +38,7 @@ export async function replay(path: string, options: RunOptions & TraceOptions): 
   );
   if (data === undefined) return EXIT.interrupted;
   if (recorded.digest !== undefined && options.seed === undefined)
-    process.stderr.write(`${comparison(recorded, data.result)}\n`);
+    printError(`${comparison(recorded, data.result)}\n`);
   return exitOf([data.result.verdict]);
 }
 

@@ -7,7 +7,7 @@ import { blocksOf } from '../../../../reports/pages/page.js';
 import { PART_FILE, partIn } from '../../../../reports/pages/saved-part.js';
 import { formatCount } from '../../../analysis/format.js';
 import { ifMistake } from '../../../scenario/source.js';
-import { readText } from '../../files/read-write.js';
+import { readText } from '../../files/read.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { printText } from '../../files/terminal.js';
 import type { DesignOptions } from '../design.js';

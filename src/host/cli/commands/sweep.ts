@@ -57,8 +57,7 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
     const store = openStore(stored, resume, plan.parameters);
     if (store.dropped) printError(`${file}: the last point was saved incompletely and will run again\n`);
     const all = formatCount(plan.size, 'point');
-    if (resume && store.size > 0)
-      printError(`${file}: ${store.size} of ${all} already completed\n`);
+    if (resume && store.size > 0) printError(`${file}: ${store.size} of ${all} already completed\n`);
     else if (resume) printError(`${file}: ${whyNotResumed(stored)}\n`);
     return { store, result: await runSweep(plan, store, runner) };
   });

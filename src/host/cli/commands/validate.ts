@@ -1,4 +1,5 @@
 /** `foretell validate`: checks scenario files without running them. */
+
 import type { ValidationResult } from '../../../analysis/results/command-results.js';
 import { variations } from '../../../experiment/hunt/run.js';
 import { planSweep } from '../../../experiment/search/sweep/plan.js';
@@ -6,6 +7,7 @@ import type { Problem } from '../../../language/problem.js';
 import type { Ignored } from '../../../scenario/changes.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { openScenario, ScenarioError } from '../../files/scenario-file.js';
+import { printError, printJson, printText } from '../../files/terminal.js';
 import { EXIT } from '../exit.js';
 import { settingsOf } from '../settings.js';
 import { mistakeOf } from '../user-errors.js';
@@ -27,9 +29,9 @@ export async function validate(
       problems: problems.map(asJson),
       warnings: warnings.map(asJson),
     };
-    if (json) process.stdout.write(`${JSON.stringify(result)}\n`);
-    else if (ok) process.stdout.write(`${file}: OK\n`);
-    else process.stderr.write(`${message}\n`);
+    if (json) printJson(result);
+    else if (ok) printText(`${file}: OK\n`);
+    else printError(`${message}\n`);
   }
   return code;
 }

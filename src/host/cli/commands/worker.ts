@@ -3,6 +3,7 @@
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { formatCount } from '../../../analysis/format.js';
+import { printError } from '../../files/terminal.js';
 import { LOCK_MS, startWorker } from '../../fleet/worker.js';
 import { EXIT } from '../exit.js';
 
@@ -29,18 +30,18 @@ export async function worker({
     (done) => {
       runs += done;
     },
-    (line) => process.stderr.write(`${line}\n`),
+    (line) => printError(`${line}\n`),
   );
   const started = await Promise.race([starting, signalled]);
   if (started === undefined) return process.exit(EXIT.pass);
-  process.stderr.write(
+  printError(
     `waiting for runs in the queue ${started.queue}, with ${formatCount(jobs, 'thread')}; press Ctrl-C to stop\n`,
   );
   const { refused } = started;
   await Promise.race([signalled, once(refused, 'abort')]);
   await started.end();
-  process.stderr.write(`completed ${runs} runs\n`);
-  if (refused.aborted) process.stderr.write(`foretell: ${refused.reason.message}\n`);
+  printError(`completed ${runs} runs\n`);
+  if (refused.aborted) printError(`foretell: ${refused.reason.message}\n`);
   // BullMQ would keep the process alive if Redis is unreachable.
   return process.exit(refused.aborted ? EXIT.usage : EXIT.pass);
 }

@@ -1,11 +1,12 @@
 /** Saves the state of a hunt every second, so that `--resume` can continue from there, even after kill -9. */
-import { writeFile } from '../../files/write/file.js';
+
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Checkpoints, HuntInputs } from '../../../experiment/hunt/run.js';
 import type { Checkpoint } from '../../../experiment/hunt/tracker.js';
-import { readText } from '../../files/read-write.js';
+import { readText } from '../../files/read.js';
 import { version } from '../../files/version.js';
+import { writeFile } from '../../files/write/file.js';
 import { buildDigest } from '../../fleet/build.js';
 import { UsageError } from '../exit.js';
 import { hashOf } from '../results.js';

@@ -7,7 +7,7 @@ import { isUtf8 } from 'node:buffer';
 import { existsSync } from 'node:fs';
 import { HASHES, type Keys, rawKey, type Settings } from '../../../../models/kit/partitioners/index.js';
 import { clip } from '../../../../reports/pages/terminal-text.js';
-import { readBytes } from '../../files/read-write.js';
+import { readBytes } from '../../files/read.js';
 import { UsageError } from '../exit.js';
 import { expandCount } from '../option-values.js';
 

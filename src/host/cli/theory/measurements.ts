@@ -2,7 +2,7 @@
 
 import type { Measurement } from '../../../analysis/stats/theory/usl.js';
 import { didYouMean } from '../../../language/suggest.js';
-import { readText } from '../../files/read-write.js';
+import { readText } from '../../files/read.js';
 import { UsageError } from '../exit.js';
 
 const MAX_BYTES = 10 * 2 ** 20;

@@ -12,7 +12,7 @@ import { fail, ok } from '../../../language/expression.js';
 import type { Read } from '../../../language/problem.js';
 import { parseQuantity } from '../../../language/quantity.js';
 import { readValue } from '../../../language/read-value.js';
-import { readText } from '../../files/read-write.js';
+import { readText } from '../../files/read.js';
 
 /** Maximum size of a file with measurements. */
 const MAX_DATA_BYTES = 50 * 2 ** 20;

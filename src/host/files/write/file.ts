@@ -28,7 +28,7 @@ import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
 import { UsageError } from '../../../kernel/thrown.js';
 import { checkWritable } from '../confinement.js';
-import { reason } from '../read-write.js';
+import { reason } from '../read.js';
 
 /** The content of a file. A long text can be an iterable of parts. */
 export type Content = string | Uint8Array | Iterable<string>;
