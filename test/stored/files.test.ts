@@ -77,7 +77,9 @@ describe.for(FORMATS)('format %s', (format) => {
     const check = () => foretell('check', file, '--object', 'cas-register');
     const { status, stdout } = check();
     expect(status).toBe(1);
-    expect(stdout.replace(/\s+/g, ' ')).toMatch(/"read null" of process 1 .* served by db\/2.* 3 ok, 0 fail, 0 info/);
+    expect(stdout.replace(/\s+/g, ' ')).toMatch(
+      /"read null" of process 1 .* served by db\/2.* 3 ok, 0 fail, 0 info/,
+    );
     edit(file, /(?<before>\bok\b.*read.*\[0[, ]+)(null|nil)/, '$<before>2');
     expect(check().status).toBe(0);
   });
