@@ -303,7 +303,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
   test('a link with a name that only earlier versions know opens with its text and the usual error', async () => {
     const text = SHOP.replace('threads: 4', 'threads: 4, queue: 5');
     await goTo(linkTo(text));
-    await waitForText('#problems', /Line 6: expected .*"queue"/);
+    await page.locator('#problems button', { hasText: /Line 6: expected .*"queue"/ }).click();
     await waitForText('.cm-content', 'threads: 4, queue: 5');
     expect(await saved('Save YAML')).toBe(text);
   });
