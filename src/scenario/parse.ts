@@ -160,11 +160,7 @@ export function parseScenario(
   const hunt = isValid ? huntOf(context, root, current.root, scenario, options) : undefined;
   if (!isValid || hunt === undefined || found.length > 0) {
     const problemsOf = (changed: Node) => readChanged(context, changed, options).problems;
-    const declared = (changed: Node) => withDeclaredNames(changed, options.models).root;
-    const corrected = withCorrections(
-      { root: current.root, families: options.families, problemsOf, declared },
-      found,
-    );
+    const corrected = withCorrections({ root: current.root, families: options.families, problemsOf }, found);
     return { ok: false, problems: located(text, placed, file, withHintsAboutCopies(root, corrected)) };
   }
   const ordinary = withOrdinaryDefaults(scenario, expanded, options.models);

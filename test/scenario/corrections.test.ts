@@ -72,10 +72,10 @@ test.each([
 test.each([
   ['mysql, count: 2', 'database count: 2'],
   ['kafka, params: { partitions: 3 }', 'streaming/log params: partitions: 3'],
-  ['cdn, params: { origin: api }', 'caching/http-proxy params: upstream: api'],
+  ['cdn, params: { upstream: api }', 'caching/http-proxy params: upstream: api'],
   ['cdn', 'caching/http-proxy params: upstream: api # example value'],
   [
-    'rate-limiter, params: { upstream: api, limit: 40/min, per: client }',
+    'rate-limiter, params: { upstream: api, limit: 40/min, limitPer: client }',
     'traffic/gateway params: upstream: api limit: 40 period: 1min limitPer: client',
   ],
 ])('the group for %s has only stated and required values', (written, group) => {
@@ -116,10 +116,7 @@ test('a shortened list names the command that shows the rest', () => {
 test('an invalid value causes no search', () => {
   const problems = [{ offset: 0, path: 'runs', expected: 'a number', received: 'x', hint: undefined }];
   const root = { kind: 'map', entries: [], offset: 0 } as const;
-  expect(
-    withCorrections(
-      { root, families: [], problemsOf: () => expect.unreachable(), declared: () => root },
-      problems,
-    ),
-  ).toBe(problems);
+  expect(withCorrections({ root, families: [], problemsOf: () => expect.unreachable() }, problems)).toBe(
+    problems,
+  );
 });

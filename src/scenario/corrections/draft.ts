@@ -11,8 +11,6 @@ export interface Draft {
   readonly families: readonly Family[];
   /** Parses a changed document. Returns `undefined` if too many corrections have been tried. */
   problemsOf(root: Node): readonly PathProblem[] | undefined;
-  /** Replaces other names, such as American spellings, by the declared ones in a changed document. */
-  declared(root: Node): Node;
 }
 
 /** The position of a trial value. It lies beyond the file and its settings, which identifies the value's problems. */

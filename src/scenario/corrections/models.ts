@@ -101,13 +101,11 @@ function snippetParams(draft: Draft, { model, examples, match }: Hit, serves?: s
   });
 }
 
-/** Divides the user's parameters into those that the model accepts, in their current spelling, and the others. */
+/** Divides the user's parameters into those that the model accepts, and the others. */
 function carriedParams(draft: Draft, { model }: Hit, { name, params }: Written, offered: readonly Param[]) {
   const path = `nodes.${name}.params`;
   const specs = draft.families.flatMap(({ models }) => models).find((each) => each.name === model)?.params;
-  const root = params && withValue(draft.root, path, flowText(params));
-  const current = (root && nodeIn(draft.declared(root), path)) ?? params;
-  const stated = entriesIn(current).map(({ key, value }) => ({ key, text: flowText(value) }));
+  const stated = entriesIn(params).map(({ key, value }) => ({ key, text: flowText(value) }));
   // In `rateLimit: 40/s`, the last word says what the value is.
   if (params !== undefined && params.kind !== 'map' && !['true', ''].includes(flowText(params)))
     stated.push({ key: name.replace(/.*(?=[A-Z])/, '').toLowerCase(), text: flowText(params) });
