@@ -6,7 +6,6 @@ import type { RunRecord } from '../analysis/run-record.js';
 import { invariant } from '../kernel/invariant.js';
 import { isStatistical } from '../scenario/expectations/bounded.js';
 import { withoutWindow } from '../scenario/expectations/index.js';
-import type { Scenario } from '../scenario/scenario.js';
 import type { Models } from '../scenario/source.js';
 import { runTrials } from './collapse/stable.js';
 import { withEpisodes } from './episodes/episodes.js';
@@ -24,6 +23,7 @@ import { isSystem } from './run/is-system.js';
 import type { FinishedRun, PilotRun, Point, RunOptions } from './run/job.js';
 import { simulateOrContinue } from './run/open-runs.js';
 import { outageOf } from './run/outage.js';
+import type { PlannedScenario } from './run/run-plan.js';
 import { type RunSummary, summarise } from './run/summary.js';
 import { needsPilots, pilot } from './run/warm-up.js';
 import type { Procedure } from './verdict/trials.js';
@@ -58,7 +58,7 @@ const portable = (outcome: CaseOutcome): CaseOutcome =>
 
 /** Runs the scenario once, and evaluates it. */
 export function runOne(
-  scenario: Scenario,
+  scenario: PlannedScenario,
   models: Models,
   seed: string,
   options: RunOptions = {},
@@ -83,7 +83,7 @@ export function runOne(
 
 /** Measures a run, and checks its expectations. */
 export function evaluateRecord(
-  scenario: Scenario,
+  scenario: PlannedScenario,
   models: Models,
   record: RunRecord,
   options: RunOptions,
@@ -112,8 +112,8 @@ export function evaluateRecord(
   };
 }
 
-function withImpact(summary: RunSummary, scenario: Scenario, { timeSeries }: RunRecord): RunSummary {
-  const { hasImpact, isChosen } = scenario.timing ?? {};
+function withImpact(summary: RunSummary, scenario: PlannedScenario, { timeSeries }: RunRecord): RunSummary {
+  const { hasImpact, isChosen } = scenario.plan ?? {};
   if (!(hasImpact || isChosen) || scenario.faults.length === 0) return summary;
   const all = seriesOf(timeSeries, quantilesOf(scenario));
   const bounded = scenario.expect.map((each) =>
@@ -138,7 +138,7 @@ export function runProcedureHere<T>(
 /** The same with any source of runs. */
 export function runProcedureWith<T>(
   procedure: Procedure<T>,
-  run: (scenario: Scenario, seed: string) => FinishedRun,
+  run: (scenario: PlannedScenario, seed: string) => FinishedRun,
 ): T {
   for (let step = procedure.next(); ; step = procedure.next()) {
     if (step.done === true) return step.value;

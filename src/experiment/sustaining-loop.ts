@@ -10,6 +10,7 @@ import { SEEDS } from './evaluate/budget.js';
 import { withAdvice } from './explain/interventions/advise.js';
 import { createBench } from './explain/interventions/bench.js';
 import { breaksLoop } from './explain/interventions/candidate.js';
+import { withoutPlan } from './run/run-plan.js';
 import { seedsOf } from './run/simulate.js';
 import { runScenario } from './run-scenario.js';
 import type { Laboratory } from './search/limit/laboratory.js';
@@ -32,7 +33,7 @@ export async function loopOf(lab: Laboratory, trial: Trial): Promise<Advised | u
     // A trial has its own times, which a verdict must not change.
     return {
       ...design,
-      scenario: { ...withTrial(design.scenario, outlasting(trial, design)), timing: undefined },
+      scenario: { ...withoutPlan(withTrial(design.scenario, outlasting(trial, design))), timing: undefined },
     };
   };
   const source: ScenarioFile = { ...lab.source, loadAgain };

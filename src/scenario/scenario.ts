@@ -48,11 +48,6 @@ export interface Scenario {
   readonly warmUpBy: WarmUpBy;
   /** If it is absent, as in a hunt, all times are final: runs are not continued, and faults are not moved. */
   readonly timing?: Timing | undefined;
-  /**
-   * Set in a variant whose runs stop as soon as they miss a bound by far, because only their verdict is needed. By far
-   * means this factor more bad operations than the bound allows, and at least this many.
-   */
-  readonly stopsIfHopeless?: false | { readonly factor: number; readonly misses: number };
   readonly seed: string;
   /** The number of runs, if the file fixes it. */
   readonly runs: number | undefined;

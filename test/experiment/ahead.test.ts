@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { createLocalRunner } from '../../src/experiment/local-runner.js';
 import { runAhead } from '../../src/experiment/run/ahead.js';
 import { continuing } from '../../src/experiment/run/earlier.js';
+import { withTimes } from '../../src/experiment/run/other-times.js';
 import type { Runner } from '../../src/experiment/run/runs.js';
 import { Run, simulate } from '../../src/experiment/run/simulate.js';
 import { NO_MODEL_FILES } from '../../src/scenario/source.js';
-import { withTimes } from '../../src/scenario/timing.js';
 import { models, scenarioOf } from '../support/small-scenario.js';
 
 function started() {

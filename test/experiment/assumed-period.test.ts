@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import { assumedIn } from '../../src/experiment/evaluate/assumed.js';
 import { withEarlier } from '../../src/experiment/run/earlier.js';
+import { earlierRun } from '../../src/experiment/run/run-plan.js';
 import { runOne, runProcedureHere } from '../../src/experiment/run-one.js';
 import { chooseTimes } from '../../src/experiment/verdict/horizon.js';
 import { SECOND } from '../../src/kernel/time.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
-import { earlierRun } from '../../src/scenario/timing.js';
 import { sourceOfText } from '../support/advice.js';
 
 test('the timeouts of a longer pilot run do not count', async () => {

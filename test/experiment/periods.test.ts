@@ -7,6 +7,7 @@ import { createGrid } from '../../src/analysis/record/grid.js';
 import { SeriesRecorder } from '../../src/analysis/record/recorder.js';
 import type { TimeSeries } from '../../src/analysis/record/time-series.js';
 import { withEarlier } from '../../src/experiment/run/earlier.js';
+import { withPlan } from '../../src/experiment/run/run-plan.js';
 import { Run, simulate } from '../../src/experiment/run/simulate.js';
 import { withWarmUp } from '../../src/experiment/run/warm-up.js';
 import { runOne, runProcedureHere } from '../../src/experiment/run-one.js';
@@ -46,7 +47,7 @@ test.each([
     1,
     counted.models,
   );
-  expect(shown.scenario.timing!.earlier ?? followUp.continuedTo_s).toBeDefined();
+  expect(shown.scenario.plan?.earlier ?? followUp.continuedTo_s).toBeDefined();
   expect(counted.worlds).toBe(new Set([...seeds, ...shown.evaluator.runs.map(({ seed }) => seed)]).size);
 });
 
@@ -78,7 +79,7 @@ test.each(['general', 'compiled'])(
       ),
     );
     const options = { seed: '1', engine: engine === 'general' ? engine : 'auto' } as const;
-    const hopeless = { ...scenario, stopsIfHopeless: { factor: 20, misses: 0 } };
+    const hopeless = withPlan(scenario, { stopsIfHopeless: { factor: 20, misses: 0 } });
     const run = new Run(hopeless, models, options);
     expect(run.read(hopeless, options).record).toMatchObject({
       stopped: expect.stringMatching(/^cannot meet/),

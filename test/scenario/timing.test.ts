@@ -1,6 +1,7 @@
 /** The times that a file may leave out or pin, and the same scenario at other times. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { timeSettings, withTimes } from '../../src/experiment/run/other-times.js';
 import { simulate } from '../../src/experiment/run/simulate.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import { SECOND } from '../../src/kernel/time.js';
@@ -10,7 +11,6 @@ import { withFault, withFaultTime } from '../../src/scenario/edit.js';
 import { printScenario } from '../../src/scenario/print.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import type { Setting } from '../../src/scenario/settings.js';
-import { timeSettings, withTimes } from '../../src/scenario/timing.js';
 import { effort } from '../support/effort.js';
 import { models } from '../support/small-scenario.js';
 

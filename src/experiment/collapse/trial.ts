@@ -8,6 +8,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { type Fault, faultText, isPermanent } from '../../sim/faults/index.js';
 import { type ClientGroup, isListener } from '../../sim/workload/client-group.js';
 import { isActive, loadOf, rateOf } from '../run/load.js';
+import { type PlannedScenario, withPlan } from '../run/run-plan.js';
 import { seedAt } from '../run/seeds.js';
 
 export interface Trial {
@@ -63,10 +64,10 @@ export function withTrial(design: Scenario, trial: Trial): Scenario {
 
 /** Keeps the highest load of the file for the whole duration, and removes expectations and temporary faults. */
 export function withSteadyLoad(
-  design: Scenario,
+  design: PlannedScenario,
   duration: Instant,
   peakAt = loadOf(design)?.peakAt ?? design.warmUp,
-): Scenario {
+): PlannedScenario {
   const clients = design.clients.map((group): ClientGroup => {
     const { arrivals, sessions } = group;
     const rate = rateOf(arrivals, peakAt);
@@ -85,11 +86,10 @@ export function withSteadyLoad(
     };
   });
   return {
-    ...design,
+    ...withPlan(design, { isChosen: undefined, outage: undefined, stopsIfHopeless: undefined }),
     duration,
     warmUpBy: { kind: 'time' },
-    ...(design.timing && { timing: { ...design.timing, open: [], isChosen: undefined, outage: undefined } }),
-    stopsIfHopeless: false,
+    ...(design.timing && { timing: { ...design.timing, open: [] } }),
     runs: 1,
     clients,
     faults: design.faults.filter(isPermanent),

@@ -12,13 +12,14 @@ import { DAY } from '../../language/arrivals/daily.js';
 import { upstreamOf } from '../../scenario/called-groups.js';
 import type { Indicator } from '../../scenario/recurring.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { DURATION_MAX, withTimes } from '../../scenario/timing.js';
+import { DURATION_MAX } from '../../scenario/timing.js';
 import type { Fault } from '../../sim/faults/index.js';
 import { isInstant, occurrencesOf } from '../../sim/faults/index.js';
 import type { World } from '../../sim/world/world.js';
 import { slowestTimerOf } from '../collapse/triggers.js';
 import { ALLOWANCE, ceilingOf, workOf } from '../evaluate/budget.js';
 import { earlierOf, withEarlier } from '../run/earlier.js';
+import { withTimes } from '../run/other-times.js';
 import { type Models, Run, type SimulateOptions, withFallback } from '../run/simulate.js';
 import { badIn, type Stage, stageOf } from './stage.js';
 

@@ -12,7 +12,6 @@ import type { Expectation } from '../../scenario/expectations/index.js';
 import { indicatorsOf } from '../../scenario/recurring.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Setting } from '../../scenario/settings.js';
-import { withTimes } from '../../scenario/timing.js';
 import { runningNodes } from '../../sim/world/selector.js';
 import { FLOOR } from '../evaluate/budget.js';
 import { evaluateOverPeriod } from '../evaluate/error-budget.js';
@@ -21,6 +20,7 @@ import { mayResize } from '../run/constant-load.js';
 import type { Episodes } from '../run/episodes.js';
 import type { RunOptions } from '../run/job.js';
 import { rateOf } from '../run/load.js';
+import { withoutRecurring, withTimes } from '../run/other-times.js';
 import { type Models, Run, simulate, withFallback } from '../run/simulate.js';
 import type { RunSummary } from '../run/summary.js';
 import { runCombinations } from './combinations.js';
@@ -89,15 +89,8 @@ function runAtLoad(
   design: Omit<Calm, 'rates' | 'usual'>,
 ) {
   const { scenario, models, options, indicators } = design;
-  const plain: Scenario = {
-    ...scenario,
-    clients,
-    expect: [],
-    observe: [],
-    report: [],
-    stopsIfHopeless: false,
-  };
-  const stated = withTimes(plain, {}, { recurring: undefined, isChosen: undefined });
+  const plain = withoutRecurring({ ...scenario, clients, expect: [], observe: [], report: [] });
+  const stated = withTimes(plain, {}, { isChosen: undefined, stopsIfHopeless: undefined });
   const scaled = mayResize(stated) ? scaledTo({ ...design, scenario: stated }) : undefined;
   const isKnown = clients === scenario.clients && !scaled;
   const { warmUp } = scenario;

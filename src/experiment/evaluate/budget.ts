@@ -8,7 +8,7 @@ import { cached } from '../../kernel/cached.js';
 import { put } from '../../kernel/collect.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { earlierRun } from '../../scenario/timing.js';
+import { earlierRun, type PlannedScenario } from '../run/run-plan.js';
 import type { Budget, Runner } from '../run/runs.js';
 import { isSameData } from '../run/same-data.js';
 import { engineOf, loweringOf } from '../run/simulate/engine.js';
@@ -67,7 +67,7 @@ export const workOf = ({ nodes }: Scenario, { events }: { readonly events: numbe
   nodes.some(({ env }) => env) ? PROGRAM_WEIGHT * events : events;
 
 /** The same without the part that the run continues. */
-export const addedWorkOf = (scenario: Scenario, run: Pick<RunSummary, 'seed' | 'events'>): number =>
+export const addedWorkOf = (scenario: PlannedScenario, run: Pick<RunSummary, 'seed' | 'events'>): number =>
   workOf(scenario, run) *
   Math.max(0, 1 - (earlierRun(scenario, run.seed)?.duration ?? 0) / scenario.duration);
 

@@ -25,6 +25,7 @@ import { choicesIn, doubtAbout, growsWith } from '../run/hazards/index.js';
 import type { Collector, FinishedRun, LostRun } from '../run/job.js';
 import { schedulesAfter } from '../run/milestones.js';
 import { outageOf } from '../run/outage.js';
+import type { PlannedScenario } from '../run/run-plan.js';
 import type { RunSummary } from '../run/summary.js';
 import { findWorstRun } from './bounds/checks.js';
 import { type Finding, findingOf, type SeedEvaluation, type Standard, scaleOf } from './bounds/finding.js';
@@ -86,7 +87,7 @@ export interface Evaluator extends Collector {
   informational(): readonly InformationalResult[];
 }
 
-export function createEvaluator(scenario: Scenario, options: EvaluatorOptions = {}): Evaluator {
+export function createEvaluator(scenario: PlannedScenario, options: EvaluatorOptions = {}): Evaluator {
   const { expect, observe } = scenario;
   const standard = standardOf(options.confidence ?? CONFIDENCE);
   // A system with a permanent fault still has a steady state.
@@ -105,7 +106,7 @@ export function createEvaluator(scenario: Scenario, options: EvaluatorOptions = 
     return expectationResultOf(expectation, withOutageTime(expectation, found, scenario, merged), bySeed, {
       standard,
       statistics: found.period ? [] : metricsOf(scenario, [...merged.stations.values()]),
-      steady: isSteady(steadiness) && scenario.timing?.isChosen ? scenario : undefined,
+      steady: isSteady(steadiness) && scenario.plan?.isChosen ? scenario : undefined,
     });
   };
 

@@ -10,6 +10,7 @@ import { put, sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { changesOf, disturbedFrom, longestCycle } from '../run/course.js';
+import type { PlannedScenario } from '../run/run-plan.js';
 import type { RunSummary } from '../run/summary.js';
 
 /** A stock that drifts towards a limit, or a queue that grows. */
@@ -24,8 +25,8 @@ export type Stocks = ReturnType<typeof trackStocks>;
 /** Every stock rises while it fills from empty, so this share of a run is not examined. */
 export const BEGINNING = 1 / 3;
 
-export function trackStocks(scenario: Scenario) {
-  const { warmUp, duration, timing } = scenario;
+export function trackStocks(scenario: PlannedScenario) {
+  const { warmUp, duration, plan } = scenario;
   const step = windowStep(duration);
   const windows = Math.floor(duration / step);
   const sums = new Map<string, Stock & { readonly levels: number[] }>();
@@ -33,8 +34,7 @@ export function trackStocks(scenario: Scenario) {
   let runs = 0;
   const all = (): Stock[] =>
     Array.from(sums.values(), (each) => ({ ...each, levels: each.levels.map((sum) => sum / runs) }));
-  const first = () =>
-    Math.ceil(Math.max(calmFrom, BEGINNING * duration, timing?.isLater ? 0 : warmUp) / step);
+  const first = () => Math.ceil(Math.max(calmFrom, BEGINNING * duration, plan?.isLater ? 0 : warmUp) / step);
   const batchesFrom = (window: number) =>
     Math.floor(((windows - window) * step) / Math.max(step, longestCycle(scenario)));
 

@@ -53,6 +53,7 @@ import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
 import { podFieldsOf, podRows } from '../run/hazards/memory.js';
 import type { LostRun } from '../run/job.js';
 import { evaluationsOf } from '../run/outage.js';
+import type { PlannedScenario } from '../run/run-plan.js';
 import type { RunSummary } from '../run/summary.js';
 import { chartsOf, throughputOverTime } from './charts.js';
 import { trackSizes } from './group-sizes.js';
@@ -266,10 +267,10 @@ function resultOf(tracked: Tracked, inputs: InputEffects | 'incomplete' | undefi
   };
 }
 
-export const periodOf = ({ warmUp, duration, timing }: Scenario): RunPeriod => ({
+export const periodOf = ({ warmUp, duration, timing, plan }: PlannedScenario): RunPeriod => ({
   warmUp_s: warmUp / SECOND,
   duration_s: duration / SECOND,
-  ...(timing?.isChosen && !timing.recurring && { isChosen: true }),
+  ...(plan?.isChosen && !timing?.recurring && { isChosen: true }),
 });
 
 /** Builds a row with the length of the warm-up, unless the scenario sets that length as a fixed time. */

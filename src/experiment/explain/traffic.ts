@@ -3,11 +3,12 @@ import { formatDuration, formatRate, trimZeros } from '../../analysis/format.js'
 import { DAY } from '../../language/arrivals/daily.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { clockText, dailyIn, rateRange } from '../../scenario/time-of-day.js';
+import type { PlannedScenario } from '../run/run-plan.js';
 
 /** Returns `undefined` if the scenario has no daily traffic. */
-export function describeTraffic({ timing, clients, warmUp, duration }: Scenario): string | undefined {
+export function describeTraffic({ plan, clients, warmUp, duration }: PlannedScenario): string | undefined {
   const all = dailyIn(clients);
-  if (all.length === 0) return timing?.isHeldAtPeak && 'The daily traffic is held at its peak';
+  if (all.length === 0) return plan?.isHeldAtPeak && 'The daily traffic is held at its peak';
   const [low, high] = rateRange(all, warmUp, duration).map((rate) => trimZeros(formatRate(rate)));
   const mean = trimZeros(formatRate(all.reduce((sum, each) => sum + each.mean, 0)));
   const rates = `${low === high ? low : `${low} to ${high}`} (daily mean: ${mean})`;

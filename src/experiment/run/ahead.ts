@@ -6,6 +6,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Point } from './job.js';
 import { isLarge } from './load.js';
 import { memoFor } from './memo.js';
+import type { PlannedScenario } from './run-plan.js';
 import type { Runner } from './runs.js';
 import { isSameData } from './same-data.js';
 import { needsPilots } from './warm-up.js';
@@ -21,12 +22,12 @@ export function runAhead(
   point: Omit<Point, 'scenario'>,
   seeds: readonly string[],
   runner: Runner,
-): (scenario?: Scenario) => void {
+): (scenario?: PlannedScenario) => void {
   let wanted: readonly Scenario[] = [];
   return (scenario) => {
     const previous = wanted.at(-1);
     if (isSameData(scenario, previous)) return;
-    const [earlier] = scenario?.timing?.earlier ?? [];
+    const [earlier] = scenario?.plan?.earlier ?? [];
     const goesOn = earlier?.isPast === false && earlier.duration === previous?.duration;
     wanted = scenario ? [...(goesOn ? wanted : []), scenario] : [];
     if (!scenario || !runner.spare || !isLarge(scenario, OPERATIONS_MIN) || needsPilots(scenario)) return;

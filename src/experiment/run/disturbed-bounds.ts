@@ -20,6 +20,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { isPermanent } from '../../sim/faults/index.js';
 import { isListener } from '../../sim/workload/client-group.js';
 import { isActive, rateOf } from './load.js';
+import type { PlannedScenario } from './run-plan.js';
 
 /** The load is a burst while it exceeds its median by this factor. */
 const BURST_FACTOR = 1.2;
@@ -35,10 +36,10 @@ const WINDOWS = [1, 2, 5, 10, 30, 60, 300, 600, 3600, 21_600, 86_400].map((secon
 const USUAL_WINDOW_MAX = 10 * SECOND;
 
 /** For each expectation of the scenario, its `in every` form if the quiet part of a run can dilute it. */
-export const disturbedBounds = cached((scenario: Scenario): readonly (Windowed | undefined)[] => {
+export const disturbedBounds = cached((scenario: PlannedScenario): readonly (Windowed | undefined)[] => {
   const all = [...scenario.expect, ...scenario.observe];
   return scenario.expect.map((inner) => {
-    if (scenario.timing?.outage || !isMetric(inner) || !canBeDiluted(inner)) return undefined;
+    if (scenario.plan?.outage || !isMetric(inner) || !canBeDiluted(inner)) return undefined;
     const watch = watchOf(scenario, shortestWindow(inner, scenario));
     if (watch === undefined) return undefined;
     const name = withoutBound(inner.text);

@@ -9,17 +9,17 @@ import type { RunRecord } from '../../analysis/run-record.js';
 import type { Instant } from '../../kernel/time.js';
 import { boundedBy } from '../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { EarlierRun } from '../../scenario/stated-times.js';
-import { asSimulated, earlierRun, windowsOf, withTimes } from '../../scenario/timing.js';
+import { windowsOf } from '../../scenario/timing.js';
 import { bordersOf, requiredCuts, sampledPeriods } from './grid.js';
 import { OPEN_SEEDS_MAX } from './open-runs.js';
+import { asSimulated, withTimes } from './other-times.js';
+import { type EarlierRun, earlierRun, type PlannedScenario, withPlan } from './run-plan.js';
 import { isSameData } from './same-data.js';
 import type { RunSummary } from './summary.js';
 
 /** A scenario with its runs. */
 interface Ran {
-  readonly scenario: Scenario;
+  readonly scenario: PlannedScenario;
   readonly evaluator: {
     readonly runs: readonly (Pick<RunRecord, 'seed' | 'endedAt'> &
       Partial<Pick<RunSummary, 'violations' | 'evaluations' | 'measures'>>)[];
@@ -33,7 +33,7 @@ const MOVES_MAX = 6;
  * Returns `wanted`, which differs from the scenario of the runs only in its times and in fewer expectations, as their
  * continuation. A period that begins in the past moves to the next borders of cells.
  */
-export function continuing(ran: Ran, wanted: Scenario): Scenario {
+export function continuing(ran: Ran, wanted: PlannedScenario): PlannedScenario {
   if (wanted.timing === undefined || ran.evaluator.runs.length === 0) return wanted;
   if (isSameData(withEarlier(ran.scenario, undefined), withEarlier(wanted, undefined))) return ran.scenario;
   const { borders, endedAt } = earlierOf(ran, wanted)[0]!;
@@ -95,5 +95,7 @@ export const earlierOf = ({ scenario, evaluator: { runs } }: Ran, wanted = scena
     };
   });
 
-export const withEarlier = (scenario: Scenario, earlier: readonly EarlierRun[] | undefined): Scenario =>
-  scenario.timing ? { ...scenario, timing: { ...scenario.timing, earlier } } : scenario;
+export const withEarlier = (
+  scenario: PlannedScenario,
+  earlier: readonly EarlierRun[] | undefined,
+): PlannedScenario => (scenario.timing ? withPlan(scenario, { earlier }) : scenario);

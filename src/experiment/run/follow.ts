@@ -3,13 +3,13 @@
 import { edgeMetrics, edgesIn, nodeMetrics } from '../../analysis/record/system.js';
 import type { System } from '../../analysis/results/system.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { earlierRun } from '../../scenario/timing.js';
 import { type Follow, Spans, type Traced } from '../../sim/spans/index.js';
 import type { SampledPeriod } from '../../sim/world/observer.js';
 import { withEarlier } from './earlier.js';
 import { sampledPeriods } from './grid.js';
 import { isTraceable } from './is-system.js';
 import type { Nodes } from './node-names.js';
+import { earlierRun } from './run-plan.js';
 import { isSameData } from './same-data.js';
 import { type Models, type Simulated, type SimulateOptions, simulate } from './simulate.js';
 

@@ -10,18 +10,17 @@ import { cached } from '../../kernel/cached.js';
 import { numbersFrom, sumOf } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
 import { slidingWindows } from '../../scenario/expectations/series-value.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { EarlierRun } from '../../scenario/stated-times.js';
-import { DURATION_MAX, earlierRun, startsOf } from '../../scenario/timing.js';
+import { DURATION_MAX, startsOf } from '../../scenario/timing.js';
 import type { SampledPeriod } from '../../sim/world/observer.js';
 import { disturbedFrom } from './course.js';
 import { burstsOf } from './disturbed-bounds.js';
 import { isLarge } from './load.js';
+import { type EarlierRun, earlierRun, type PlannedScenario } from './run-plan.js';
 import { meteredPeriod } from './simulate/costs.js';
 import { WAIT_MAX } from './simulate/run-to-end.js';
 
 /** The bursts of load, including a rise after the first tenth of the measured period that stays. */
-export const risesOf = cached((scenario: Scenario): readonly Period[] => {
+export const risesOf = cached((scenario: PlannedScenario): readonly Period[] => {
   const { clients, warmUp, duration } = scenario;
   const reference = warmUp + Math.floor((duration - warmUp) / 10) - 1;
   return clients.flatMap((group) => {
@@ -36,8 +35,8 @@ export const risesOf = cached((scenario: Scenario): readonly Period[] => {
 
 /** The grid on which a run is read. In the time that an earlier run of the seed has recorded, phases are widened to its cells. */
 export function gridOf(
-  scenario: Scenario,
-  hasImpact = scenario.timing?.hasImpact === true,
+  scenario: PlannedScenario,
+  hasImpact = scenario.plan?.hasImpact === true,
   seed?: string,
 ): Grid {
   const { warmUp, warmUpBy, duration } = scenario;
@@ -57,11 +56,11 @@ export function gridOf(
 }
 
 /** The borders of the periods that metrics are asked about. */
-export function requiredCuts(scenario: Scenario): Instant[] {
-  const { expect, observe, clients, nodes, timing } = scenario;
+export function requiredCuts(scenario: PlannedScenario): Instant[] {
+  const { expect, observe, clients, nodes, plan } = scenario;
   return [
     measuredPeriod(scenario),
-    timing?.outage ?? [],
+    plan?.outage ?? [],
     nodes.flatMap(({ name, price }) => (price ? meteredPeriod(name, scenario) : [])),
     [...expect, ...observe].flatMap((each) =>
       each.kind === 'series' && each.window ? slidingWindows(each.window, scenario) : [],
@@ -71,29 +70,31 @@ export function requiredCuts(scenario: Scenario): Instant[] {
     .flatMap(({ from, to }) => [from, to])
     .concat(
       clients.map(({ until }) => until),
-      timing?.cuts ?? [],
+      plan?.cuts ?? [],
     );
 }
 
 /** The cells that a run records. They also serve every longer run, and go on while the run waits for its last operations. */
-export const bordersOf = (scenario: Scenario, seed: string): readonly Instant[] =>
+export const bordersOf = (scenario: PlannedScenario, seed: string): readonly Instant[] =>
   bordersAfter(scenario, recordedBy(scenario, seed));
 
 /** The earlier run whose cells a seed keeps. The seeds that run beside a large pilot run have the same ones; see `ahead.ts`. */
-export const recordedBy = (scenario: Scenario, seed: string): EarlierRun | undefined =>
+export const recordedBy = (scenario: PlannedScenario, seed: string): EarlierRun | undefined =>
   earlierRun(scenario, seed) ??
-  (isLarge(scenario) && !scenario.timing?.isLater ? scenario.timing?.earlier?.[0] : undefined);
+  (isLarge(scenario) && !scenario.plan?.isLater ? scenario.plan?.earlier?.[0] : undefined);
 
-const bordersAfter = cached((scenario: Scenario, earlier: EarlierRun | undefined): readonly Instant[] => {
-  const borders = new Set([
-    ...(earlier?.borders ?? []),
-    ...gridOf(scenario, undefined, earlier?.seed).borders,
-  ]);
-  const end = Math.min(DURATION_MAX, WAIT_MAX * Math.max(scenario.duration, earlier?.duration ?? 0));
-  for (let at = earlier?.endedAt ?? 0; at < end; borders.add(at))
-    at = nextWindowBorder(at, earlier?.duration ?? scenario.duration);
-  return [...borders].sort((a, b) => a - b);
-});
+const bordersAfter = cached(
+  (scenario: PlannedScenario, earlier: EarlierRun | undefined): readonly Instant[] => {
+    const borders = new Set([
+      ...(earlier?.borders ?? []),
+      ...gridOf(scenario, undefined, earlier?.seed).borders,
+    ]);
+    const end = Math.min(DURATION_MAX, WAIT_MAX * Math.max(scenario.duration, earlier?.duration ?? 0));
+    for (let at = earlier?.endedAt ?? 0; at < end; borders.add(at))
+      at = nextWindowBorder(at, earlier?.duration ?? scenario.duration);
+    return [...borders].sort((a, b) => a - b);
+  },
+);
 
 /** Spans may leave out this share of the measured period. */
 const UNSAMPLED_MAX = 0.01;
@@ -102,7 +103,7 @@ const UNSAMPLED_MAX = 0.01;
  * The periods in which a run is traced. A continued run adds to those of the earlier one, and leaves out the time in which
  * that waited for its last operations. If that is too much, or the warm-up has changed, the spans need a new run.
  */
-export function sampledPeriods(scenario: Scenario, seed: string): readonly SampledPeriod[] {
+export function sampledPeriods(scenario: PlannedScenario, seed: string): readonly SampledPeriod[] {
   const { warmUp, duration: to, borders } = gridOf(scenario);
   const whole = [{ from: warmUp, to, borders }];
   const earlier = earlierRun(scenario, seed);
@@ -115,14 +116,14 @@ export function sampledPeriods(scenario: Scenario, seed: string): readonly Sampl
 /** The time of a recovery is measured in steps of this share of the fault, up to three times its length. */
 const IMPACT_STEPS = 30;
 
-const impactCuts = ({ faults }: Scenario): number[] =>
+const impactCuts = ({ faults }: PlannedScenario): number[] =>
   faults.flatMap(({ at, duration = 0 }) =>
     numbersFrom(1, 3 * IMPACT_STEPS).map((i) => at + Math.round((i * duration) / IMPACT_STEPS)),
   );
 
 /** After a long warm-up, the windows are too coarse to show when the system has recovered. */
-function recoveryCuts(scenario: Scenario): number[] {
-  if (!scenario.timing?.isChosen) return [];
+function recoveryCuts(scenario: PlannedScenario): number[] {
+  if (!scenario.plan?.isChosen) return [];
   const from = disturbedFrom(scenario);
   const length = scenario.duration - from;
   if (length > from) return [];

@@ -8,8 +8,8 @@ import type { Operation } from '../../analysis/history/history.js';
 import type { System } from '../../analysis/results/system.js';
 import type { RunRecord, ViolationRecord } from '../../analysis/run-record.js';
 import type { Instant } from '../../kernel/time.js';
-import type { Scenario } from '../../scenario/scenario.js';
 import type { ModelFiles, Models } from '../../scenario/source.js';
+import type { PlannedScenario } from './run-plan.js';
 import type { SimulateOptions } from './simulate.js';
 import type { RunSummary } from './summary.js';
 import type { Pilot } from './warm-up.js';
@@ -21,7 +21,7 @@ export type RunOptions = Pick<SimulateOptions, 'engine' | 'queue' | 'shuffleTies
 export interface Point {
   /** Name in progress and errors: `raft.yaml`, or `queue.yaml: servers 2` in a sweep. */
   readonly name: string;
-  readonly scenario: Scenario;
+  readonly scenario: PlannedScenario;
   readonly models: Models;
   readonly modelFiles: ModelFiles;
 

@@ -7,9 +7,10 @@
 import { cached } from '../../kernel/cached.js';
 import { sumOf } from '../../kernel/collect.js';
 import { isOwnKeyword } from '../../language/outside.js';
-import type { Timing } from '../../scenario/stated-times.js';
 import { recordedBy } from './grid.js';
 import type { Point } from './job.js';
+import { notContinued } from './other-times.js';
+import { withPlan } from './run-plan.js';
 import type { Job, Outcome, Runner, Work } from './runs.js';
 import { isSameData } from './same-data.js';
 
@@ -57,7 +58,7 @@ async function recall(entries: Entry[], { point, seed }: Job, run: () => Promise
     const outcome = await promised;
     const isPartial =
       outcome.kind === 'finished' &&
-      ((point.scenario.stopsIfHopeless && outcome.summary.stopped) || reachesLimit(outcome, point));
+      ((point.scenario.plan?.stopsIfHopeless && outcome.summary.stopped) || reachesLimit(outcome, point));
     isKept = outcome.kind !== 'lost' && !isPartial && reserve(entry, outcome);
     return outcome;
   } finally {
@@ -72,9 +73,10 @@ const reachesLimit = (outcome: Outcome, { scenario }: Point): boolean =>
   outcome.kind === 'finished' && outcome.summary.events >= scenario.maxEvents;
 
 function entryFor(entries: Entry[], { scenario, models }: Point): Entry {
+  // An earlier run changes only the runs that keep its cells, and `continue` changes none.
+  const shared = notContinued(withPlan(scenario, { earlier: undefined, stopsIfHopeless: undefined }));
   // Keep a copy, because the original scenario keeps its preparation alive, which may be large.
-  const timing = scenario.timing && sharedTiming(scenario.timing);
-  const content = [{ ...scenario, seed: '', stopsIfHopeless: false, maxEvents: 0, timing }, models];
+  const content = [{ ...shared, seed: '', maxEvents: 0 }, models];
   const index = entries.findLastIndex((each) => isSameData(each.content, content));
   const entry =
     index < 0
@@ -83,12 +85,6 @@ function entryFor(entries: Entry[], { scenario, models }: Point): Entry {
   entries.push(entry);
   return entry;
 }
-
-/** Whether a verdict looks beyond the measured period, or serves a search, changes no run, and an earlier run changes only those that keep its cells. */
-const sharedTiming = ({ isContinued, isSearched, earlier, ...rest }: Timing) =>
-  Object.entries(rest)
-    .filter(([, value]) => value !== undefined)
-    .sort(([a], [b]) => (a < b ? -1 : 1));
 
 /** Adds the size of the outcome to the entry. Returns false if it does not fit. */
 function reserve(entry: Entry, outcome: Outcome): boolean {

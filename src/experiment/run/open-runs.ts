@@ -4,11 +4,12 @@
  * No result depends on this: a run that is not open is replayed, and gives the same record.
  */
 
-import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
-import { asSimulated, entriesOf } from '../../scenario/timing.js';
+import { entriesOf } from '../../scenario/timing.js';
 import { hasRealServer } from './determinism/unrepeatable.js';
 import type { Nodes } from './node-names.js';
+import { asSimulated } from './other-times.js';
+import type { PlannedScenario } from './run-plan.js';
 import { isSameData } from './same-data.js';
 import { preparedAt } from './simulate/preparation.js';
 import { preparationFor, Run, type SimulateOptions, type simulate, withFallback } from './simulate.js';
@@ -34,7 +35,7 @@ export const withRun: typeof withOpenRun = (scenario, models, options, use) =>
   withFallback(options, (own) => withOpenRun(scenario, models, own, use));
 
 function withOpenRun<T>(
-  scenario: Scenario,
+  scenario: PlannedScenario,
   models: Models,
   options: SimulateOptions & { readonly mayGoOn?: (nodes: Nodes) => boolean },
   use: (run: Run) => T,
@@ -85,9 +86,9 @@ export const simulateOrContinue: typeof simulate = (scenario, models, options) =
   withRun(scenario, models, options, (run) => run.read(scenario, options));
 
 /** All that decides the course of a run and what it records, which does not include its times. */
-function identityOf(stated: Scenario, models: Models, options: SimulateOptions): unknown {
+function identityOf(stated: PlannedScenario, models: Models, options: SimulateOptions): unknown {
   const scenario = asSimulated(stated, options.seed);
-  const { warmUp, warmUpBy, duration, timing, stopsIfHopeless, maxEvents, faults, ...rest } = scenario;
+  const { warmUp, warmUpBy, duration, timing, maxEvents, faults, ...rest } = scenario;
   return [entriesOf(faults), rest, preparationFor(scenario, models, options) && preparedAt(scenario)];
 }
 

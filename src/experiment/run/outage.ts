@@ -9,34 +9,28 @@ import { isDraining, transientOf } from '../../analysis/stats/drift.js';
 import { cached } from '../../kernel/cached.js';
 import type { Instant } from '../../kernel/time.js';
 import { isMetric } from '../../scenario/expectations/index.js';
-import type { Scenario } from '../../scenario/scenario.js';
 import { changesOf, disturbedFrom } from './course.js';
 import { canBeDiluted } from './disturbed-bounds.js';
 import { gridOf } from './grid.js';
+import { notContinued } from './other-times.js';
+import { type PlannedScenario, withPlan } from './run-plan.js';
 
 interface Evaluated {
   readonly evaluations: readonly Evaluation[];
 }
 
 /** The scenario that measures only the outage, with the bounds that apply to it. It is `undefined` if there are none. */
-export const outageOf = cached((scenario: Scenario): Scenario | undefined => {
-  const { timing } = scenario;
+export const outageOf = cached((scenario: PlannedScenario): PlannedScenario | undefined => {
+  const outage = scenario.plan?.outage;
   const expect = scenario.expect.filter((each) => isMetric(each) && canBeDiluted(each));
-  if (timing?.outage === undefined || expect.length === 0) return undefined;
-  const { from, to } = timing.outage;
-  const parts = { expect, observe: [], report: [], stopsIfHopeless: false as const };
-  return {
-    ...scenario,
-    ...parts,
-    warmUp: from,
-    duration: to,
-    timing: { ...timing, outage: undefined, isContinued: false },
-  };
+  if (outage === undefined || expect.length === 0) return undefined;
+  const whole = notContinued(withPlan(scenario, { outage: undefined, stopsIfHopeless: undefined }));
+  return { ...whole, expect, observe: [], report: [], warmUp: outage.from, duration: outage.to };
 });
 
 /** The evaluations of a run that count: those of the outage, unless the whole run already violates a bound. */
 export const evaluationsOf = (
-  scenario: Scenario,
+  scenario: PlannedScenario,
   { evaluations, duringOutage }: Evaluated & { readonly duringOutage?: Evaluated },
 ): readonly Evaluation[] =>
   evaluations.map((whole, i) => {
@@ -49,7 +43,7 @@ export const evaluationsOf = (
  * others. Returns `Infinity` if the run does not show that. Failures never count as settled, because a failover may end them.
  */
 export function recoveryOf(
-  scenario: Scenario,
+  scenario: PlannedScenario,
   { timeSeries, seed }: RunRecord,
   plansEndAt: Instant,
 ): Instant {

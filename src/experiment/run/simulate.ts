@@ -23,7 +23,6 @@ import { reachedFrom } from '../../scenario/called-groups.js';
 import type { Windowed } from '../../scenario/expectations/windowed.js';
 import type { NodeGroup, Preparation, Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
-import { asSimulated, earlierRun } from '../../scenario/timing.js';
 import { CompiledClients } from '../../sim/compiled/clients.js';
 import { Tier, Unsupported } from '../../sim/compiled/tier.js';
 import { Control } from '../../sim/deployments/control-plane.js';
@@ -48,7 +47,9 @@ import type { World } from '../../sim/world/world.js';
 import { disturbedBounds } from './disturbed-bounds.js';
 import { bordersOf, faultEvents, gridOf } from './grid.js';
 import type { Nodes } from './node-names.js';
+import { asSimulated } from './other-times.js';
 import { outageOf } from './outage.js';
+import { earlierRun, type PlannedScenario } from './run-plan.js';
 import { seedAt } from './seeds.js';
 import { buildWorld } from './simulate/build-world.js';
 import { auditConservation } from './simulate/conservation.js';
@@ -122,7 +123,7 @@ export interface Simulated {
 }
 
 /** Simulates the scenario once. `models` must contain every model that it names. */
-export const simulate = (scenario: Scenario, models: Models, options: SimulateOptions): Simulated =>
+export const simulate = (scenario: PlannedScenario, models: Models, options: SimulateOptions): Simulated =>
   withFallback(options, (own) => new Run(scenario, models, own).read(scenario, own));
 
 const simulateOnGeneral: typeof simulate = (scenario, models, options) =>
@@ -168,7 +169,7 @@ export class Run {
   private shown: RunRecord | undefined = undefined;
 
   constructor(
-    stated: Scenario,
+    stated: PlannedScenario,
     private readonly models: Models,
     private readonly options: SimulateOptions,
   ) {
@@ -198,9 +199,10 @@ export class Run {
   }
 
   /** Whether this run can give the record of a scenario that differs from its own only in its times. */
-  canReach(stated: Scenario, options: SimulateOptions): boolean {
+  canReach(stated: PlannedScenario, options: SimulateOptions): boolean {
     const { kernel, recorder } = this.world;
-    const { faults, maxEvents, stopsIfHopeless } = asSimulated(stated, options.seed);
+    const { faults, maxEvents } = asSimulated(stated, options.seed);
+    const stopsIfHopeless = stated.plan?.stopsIfHopeless;
     const horizon = horizonOf(stated, options.seed);
     const past = (borders: readonly Instant[]) => borders.filter((at) => at <= kernel.now).join();
     return (
@@ -223,10 +225,10 @@ export class Run {
   }
 
   /** Runs to the duration of the scenario, and then until the work of that time has ended. */
-  private advance(stated: Scenario, options: SimulateOptions): void {
+  private advance(stated: PlannedScenario, options: SimulateOptions): void {
     const { world, driver, parts } = this;
     // The record of a pilot run is replaced by that of its continuation, so it needs no copy.
-    const shown = stated.timing?.isChosen && options.isShown !== false ? undefined : this.shown;
+    const shown = stated.plan?.isChosen && options.isShown !== false ? undefined : this.shown;
     const hasBegun = world.kernel.events > 0 || this.reached !== undefined;
     const scenario = hasBegun ? asSimulated(stated, options.seed) : this.current;
     const horizon = horizonOf(stated, options.seed);
@@ -256,7 +258,7 @@ export class Run {
   }
 
   /** Returns the record of the scenario's measured period. The scenario is the run's own, or one that it {@link canReach}. */
-  read(stated: Scenario, options: SimulateOptions): Simulated {
+  read(stated: PlannedScenario, options: SimulateOptions): Simulated {
     const { world, trace } = this;
     this.advance(stated, options);
     world.meters.catchUp();
@@ -272,7 +274,7 @@ export class Run {
     return { record, trace, nodes: world.nodes };
   }
 
-  private bordersOf(stated: Scenario): readonly Instant[] {
+  private bordersOf(stated: PlannedScenario): readonly Instant[] {
     return this.oneWindow?.borders ?? bordersOf(stated, this.options.seed);
   }
 
@@ -344,7 +346,7 @@ export class Run {
   }
 }
 
-function windowedIn(scenario: Scenario, { watchesDisturbances }: SimulateOptions): Windowed[] {
+function windowedIn(scenario: PlannedScenario, { watchesDisturbances }: SimulateOptions): Windowed[] {
   const implied = watchesDisturbances ? disturbedBounds(scenario) : [];
   return [...scenario.expect, ...scenario.observe, ...implied].filter((each) => each?.kind === 'in every');
 }
@@ -379,11 +381,11 @@ function assemble(world: World, current: () => Scenario, models: Models, options
   return { control, deletes, clients, sample, subjects, faults, billing, schedulesIn, sessions };
 }
 
-const resumedAt = (scenario: Scenario, seed: string): Instant =>
+const resumedAt = (scenario: PlannedScenario, seed: string): Instant =>
   (earlierRun(scenario, seed)?.endedAt ?? -2) + 1;
 
 /** Where a run stops, apart from waiting for the work of its period. */
-const horizonOf = (scenario: Scenario, seed: string): Instant =>
+const horizonOf = (scenario: PlannedScenario, seed: string): Instant =>
   earlierRun(scenario, seed)?.isPast ? resumedAt(scenario, seed) : scenario.duration;
 
 const stateAt = (horizon: Instant, duration: Instant, world: World, seed: string) => ({

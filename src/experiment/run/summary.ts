@@ -17,13 +17,13 @@ import { UsageError } from '../../kernel/thrown.js';
 import type { Instant } from '../../kernel/time.js';
 import { type Expectation, evaluate } from '../../scenario/expectations/index.js';
 import { datasetsIn } from '../../scenario/family.js';
-import type { Scenario } from '../../scenario/scenario.js';
 import { type Effects, effectsOf } from './acted.js';
 import { disturbedBounds } from './disturbed-bounds.js';
 import type { Episodes } from './episodes.js';
 import type { Impact } from './impact.js';
 import { recoveryOf } from './outage.js';
 import { endOfPlans } from './plans.js';
+import type { PlannedScenario } from './run-plan.js';
 
 export interface RunSummary
   extends Pick<
@@ -84,7 +84,7 @@ export const fingerprintOf = ({
 
 /** Measures and evaluates one run. */
 export function summarise(
-  scenario: Scenario,
+  scenario: PlannedScenario,
   record: RunRecord,
   linearizable: LinearizabilityCheck,
   disturbance?: Disturbance,
@@ -130,7 +130,7 @@ export function summarise(
     metrics,
     outages: record.outages,
     stocks: record.isAtGuard ? stocksUntil(record.timeSeries, endedAt) : stocksOf(record.timeSeries),
-    ...(scenario.timing?.isChosen &&
+    ...(scenario.plan?.isChosen &&
       stopped === undefined && {
         recoveredAt: recoveryOf(scenario, record, endOfPlans(scenario, record)),
       }),
@@ -147,7 +147,7 @@ export function summarise(
   };
 }
 
-export function metricsOfRun(scenario: Scenario, record: RunRecord): Metrics {
+export function metricsOfRun(scenario: PlannedScenario, record: RunRecord): Metrics {
   const query = [
     record.timeSeries,
     measuredPeriod(scenario),

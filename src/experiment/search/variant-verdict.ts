@@ -4,10 +4,10 @@ import type { RunPeriod } from '../../analysis/results/follow-up.js';
 import type { Result } from '../../analysis/results/result.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { notContinued, withTimes } from '../../scenario/timing.js';
 import { seedsWithin } from '../evaluate/budget.js';
 import { outcomeOfPeriod } from '../evaluate/reasons.js';
 import type { Point } from '../run/job.js';
+import { notContinued, withTimes } from '../run/other-times.js';
 import type { Runner } from '../run/runs.js';
 import { hasOpenTimes } from '../verdict/horizon.js';
 import { costOf, type Trial } from '../verdict/trials.js';
@@ -23,11 +23,11 @@ export const withVariedFaultsPinned = (scenario: Scenario, varied: readonly stri
 /** Gives a scenario that states no duration the period that was chosen for one of its variants. */
 export const withPeriod = (scenario: Scenario, period: RunPeriod | undefined): Scenario =>
   hasOpenTimes(scenario) && period
-    ? withTimes(
-        scenario,
-        { warmUp: Math.round(period.warmUp_s * SECOND), duration: Math.round(period.duration_s * SECOND) },
-        { open: [] },
-      )
+    ? withTimes(scenario, {
+        warmUp: Math.round(period.warmUp_s * SECOND),
+        duration: Math.round(period.duration_s * SECOND),
+        open: [],
+      })
     : scenario;
 
 /**

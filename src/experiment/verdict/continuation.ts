@@ -18,7 +18,7 @@ import { groupOf } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { dailyIn } from '../../scenario/time-of-day.js';
-import { DURATION_MAX, notContinued, withTimes } from '../../scenario/timing.js';
+import { DURATION_MAX } from '../../scenario/timing.js';
 import { FLOOR, GROWTH, LEAD, SEEDS } from '../evaluate/budget.js';
 import { isFailure } from '../evaluate/reasons.js';
 import { selectsKeyClasses } from '../evaluate/steadiness/classes.js';
@@ -28,7 +28,9 @@ import { mayResize } from '../run/constant-load.js';
 import { changesOf, endOf, hasLastingLoad, longestCycle } from '../run/course.js';
 import { continuing } from '../run/earlier.js';
 import { dueAt, schedulesAfter, slowestWorkOf, timersOf } from '../run/milestones.js';
+import { notContinued, withoutRecurring, withTimes } from '../run/other-times.js';
 import { unfinishedPlans } from '../run/plans.js';
+import type { PlannedScenario } from '../run/run-plan.js';
 import { coverageOf, schedulesOf } from '../run/schedules.js';
 import { type Findings, firmReasonsOf, missedIn, type Probe, withFacts } from './findings.js';
 import { repeated, sample } from './sample.js';
@@ -254,7 +256,7 @@ function unsettledIn(last: Trial, pending: readonly Reason[]): readonly Reason[]
 }
 
 /** The scenario that measures the period which ends at `end`, with the expectations that apply there. */
-export function laterPeriod(scenario: Scenario, end: Instant): Scenario {
+export function laterPeriod(scenario: PlannedScenario, end: Instant): PlannedScenario {
   const { clients } = scenario;
   const hasEnded = (name: string) =>
     clients.some((group) => group.name === name && endOf(group, scenario) < end);
@@ -267,12 +269,7 @@ export function laterPeriod(scenario: Scenario, end: Instant): Scenario {
   );
   const times = { warmUp: Math.max(scenario.warmUp, end - laterLength(scenario, end)), duration: end };
   return checking(
-    withTimes(scenario, times, {
-      isLater: true,
-      isChosen: undefined,
-      outage: undefined,
-      recurring: undefined,
-    }),
+    withTimes(withoutRecurring(scenario), times, { isLater: true, isChosen: undefined, outage: undefined }),
     expect,
   );
 }

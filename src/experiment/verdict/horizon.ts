@@ -13,12 +13,10 @@ import type { Models } from '../../scenario/source.js';
 import {
   DURATION_MAX,
   dayOf,
-  earlierRun,
   entriesOf,
   startsOf,
   USUAL_DURATION,
   windowsOf,
-  withTimes,
 } from '../../scenario/timing.js';
 import { isPermanent } from '../../sim/faults/index.js';
 import { FLOOR, GROWTH, LEAD, LENGTH, SEEDS, shareOfFloor } from '../evaluate/budget.js';
@@ -39,7 +37,9 @@ import { continuing } from '../run/earlier.js';
 import { bordersOf } from '../run/grid.js';
 import { rateOf } from '../run/load.js';
 import { slowestWorkOf } from '../run/milestones.js';
+import { withoutRecurring, withTimes } from '../run/other-times.js';
 import { outageOf } from '../run/outage.js';
+import { earlierRun, type PlannedScenario, withPlan } from '../run/run-plan.js';
 import { cycleOf } from '../run/schedules.js';
 import {
   hasSettled,
@@ -60,6 +60,7 @@ import {
   isOfWholeRun,
   missesOf,
   type Procedure,
+  type Purpose,
   type Trial,
   trialOf,
 } from './trials.js';
@@ -69,21 +70,25 @@ export const hasOpenTimes = ({ timing }: Scenario): boolean => timing?.open.incl
 export const hasOpenWarmUp = ({ timing }: Scenario): boolean => timing?.open.includes('warmUp') === true;
 
 /** Returns the scenario with all its times fixed. */
-export function* chooseTimes(stated: Scenario, models: Models): Procedure<Scenario> {
+export function* chooseTimes(
+  stated: PlannedScenario,
+  models: Models,
+  purpose: Purpose = {},
+): Procedure<PlannedScenario> {
   if (!hasOpenTimes(stated))
     return hasOpenWarmUp(stated)
       ? withTimes(stated, { warmUp: yield* warmUpWithin(stated, models) })
       : stated;
-  if (stated.timing!.recurring) {
+  const { recurring } = stated.timing!;
+  if (recurring) {
     // Pilot runs need no episodes.
-    const { recurring, ...timing } = stated.timing!;
-    const steady = yield* chooseTimes({ ...stated, timing }, models);
+    const steady = yield* chooseTimes(withoutRecurring(stated), models, purpose);
     return { ...steady, timing: { ...steady.timing!, recurring } };
   }
   const chosen =
     startOfChanges(stated) === undefined
-      ? steadyPeriod(stated, yield* settling(stated, models))
-      : yield* periodOfChanges(yield* withStart(stated, models), models);
+      ? steadyPeriod(stated, yield* settling(stated, models), purpose)
+      : yield* periodOfChanges(yield* withStart(stated, models, purpose), models);
   // Reading the pilot run costs nothing in its own thread, whereas another would have to replay it.
   if (chosen.duration <= (earlierRun(chosen, stated.seed)?.endedAt ?? 0))
     yield* trialOf(chosen, models, [stated.seed]);
@@ -92,8 +97,8 @@ export function* chooseTimes(stated: Scenario, models: Models): Procedure<Scenar
 
 const wholeSeconds = (time: number): Instant => Math.floor(time / SECOND) * SECOND;
 
-const fixed = (stated: Scenario, warmUp: Instant, duration: Instant): Scenario =>
-  withTimes(stated, { warmUp, duration: Math.min(duration, DURATION_MAX) }, { open: [], isChosen: true });
+const fixed = (stated: PlannedScenario, warmUp: Instant, duration: Instant): PlannedScenario =>
+  withTimes(stated, { warmUp, duration: Math.min(duration, DURATION_MAX), open: [] }, { isChosen: true });
 
 /** A minute, or the time for one seed's share of the floor if that is shorter. */
 function usualLength(scenario: Scenario): Duration {
@@ -125,7 +130,7 @@ export function warmUpMax(stated: Scenario): Instant {
 }
 
 /** Twice the transient of the undisturbed system, because other seeds may take longer. What does not settle is measured. */
-function* warmUpWithin(stated: Scenario, models: Models): Procedure<Instant> {
+function* warmUpWithin(stated: PlannedScenario, models: Models): Procedure<Instant> {
   const latest = warmUpMax(stated);
   if (latest < ARRIVAL) return 0;
   const calm = { ...stated, faults: stated.faults.filter(isPermanent), expect: [], observe: [], report: [] };
@@ -138,14 +143,14 @@ function* warmUpWithin(stated: Scenario, models: Models): Procedure<Instant> {
 
 // A constant system
 
-function settling(stated: Scenario, models: Models): Procedure<Pilot> {
+function settling(stated: PlannedScenario, models: Models): Procedure<Pilot> {
   const length = Math.max(usualLength(stated), ...windowsOf(stated));
   const leadOf = (time: number) => (hasOpenWarmUp(stated) ? roundUp(LEAD * time) : stated.warmUp);
   const guess = fixed(stated, leadOf(length), leadOf(length) + length);
   return runPilot(guess, models, settled, (end) => fixed(stated, leadOf(end), end));
 }
 
-function steadyPeriod(stated: Scenario, pilot: Pilot): Scenario {
+function steadyPeriod(stated: PlannedScenario, pilot: Pilot, purpose: Purpose): PlannedScenario {
   const { first, evaluator } = pilot;
   if (staysOverloaded(pilot)) return continuing(pilot, periodOfOverload(stated, pilot));
   if (!isComplete(pilot) || !hasSettled(pilot) || hasSlowCycle(pilot)) return pilot.scenario;
@@ -153,7 +158,10 @@ function steadyPeriod(stated: Scenario, pilot: Pilot): Scenario {
   // Other seeds may take longer to react to a fault.
   const transient = (stated.faults.length > 0 ? 2 : 1) * evaluator.steadiness.stocks.transient();
   const warmUp = Math.max(first.scenario.warmUp, roundUp(Math.max(transient, slowest)));
-  const wanted = Math.max(GROWTH * slowest, sampleLength(pilot, reachOf(first, FLOOR.seeds) - warmUp));
+  const wanted = Math.max(
+    GROWTH * slowest,
+    sampleLength(pilot, reachOf(first, FLOOR.seeds) - warmUp, purpose),
+  );
   const length = Math.max(first.scenario.duration - first.scenario.warmUp, roundUp(Math.ceil(wanted)));
   return continuing(pilot, inWholeCycles(stated, warmUp, length, first));
 }
@@ -165,7 +173,10 @@ const hasSlowCycle = ({ first, earlier = first, evaluator }: Pilot): boolean =>
   evaluator.steadiness.stocks.transient() < BEGINNING * earlier.scenario.duration;
 
 /** The first period that has shown an overload, but after the queues that settle. They would be taken for its cause. */
-function periodOfOverload(stated: Scenario, pilot: Pilot & { readonly earlier: Trial }): Scenario {
+function periodOfOverload(
+  stated: PlannedScenario,
+  pilot: Pilot & { readonly earlier: Trial },
+): PlannedScenario {
   const { scenario: early } = pilot.earlier;
   const drifts = driftsOf(pilot);
   const warmUp = roundUp(
@@ -182,7 +193,7 @@ function periodOfOverload(stated: Scenario, pilot: Pilot & { readonly earlier: T
  * The measured time that one seed contributes to the floor. Only the whole-run statistics of a steady system may get it
  * from few long runs. Near saturation, runs must also be long against the memory of the queues.
  */
-function sampleLength(trial: Trial, most: Duration): Duration {
+function sampleLength(trial: Trial, most: Duration, { isSearched }: Purpose): Duration {
   const { scenario, evaluator } = trial;
   const { warmUp, duration, expect, clients, faults } = scenario;
   const rate =
@@ -199,7 +210,7 @@ function sampleLength(trial: Trial, most: Duration): Duration {
     faults.every(isPermanent) &&
     !mayResize(scenario);
   const ofFloor = isPooled ? 1 / shareOfFloor(rate, costOf(trial) / duration) / FLOOR.seeds : 0;
-  const work = scenario.timing!.isSearched ? FLOOR.work / 2 : FLOOR.work;
+  const work = isSearched ? FLOOR.work / 2 : FLOOR.work;
   return Math.min(
     most,
     Math.max(
@@ -211,7 +222,12 @@ function sampleLength(trial: Trial, most: Duration): Duration {
 }
 
 /** Covers whole cycles of the regular work. The first cycle lacks that work, so it is the warm-up if the floor still fits. */
-function inWholeCycles(stated: Scenario, settledAt: Instant, length: Duration, first: Trial): Scenario {
+function inWholeCycles(
+  stated: PlannedScenario,
+  settledAt: Instant,
+  length: Duration,
+  first: Trial,
+): PlannedScenario {
   const most = reachOf(first) / (1 + LEAD);
   // Work with a shorter period than a second is too frequent for the end of a run to matter.
   const jobs = regularWork(stated).flatMap(({ period }) =>
@@ -238,7 +254,7 @@ function startOfChanges(scenario: Scenario): Instant | undefined {
 }
 
 /** Chooses the warm-up, and the time of a fault without `at`. That comes amid the other changes, or else once the system has settled. */
-function* withStart(stated: Scenario, models: Models): Procedure<Scenario> {
+function* withStart(stated: PlannedScenario, models: Models, purpose: Purpose): Procedure<PlannedScenario> {
   const hasOpenFault = stated.timing!.open.includes('at');
   const planned = hasOpenFault ? { ...stated, faults: stated.faults.filter(({ at }) => at === 0) } : stated;
   const withFaultAt = (warmUp: Instant, at: Instant) =>
@@ -252,12 +268,12 @@ function* withStart(stated: Scenario, models: Models): Procedure<Scenario> {
     );
   }
   const calm = { ...planned, expect: [], observe: [] };
-  const { warmUp } = steadyPeriod(calm, yield* settling(calm, models));
+  const { warmUp } = steadyPeriod(calm, yield* settling(calm, models), purpose);
   return withFaultAt(warmUp, roundUp(wholeSeconds(warmUp + usualLength(stated) / 3 + SECOND - 1)));
 }
 
 /** Covers whole cycles if there are any, and otherwise the recovery and one window after it. */
-function* periodOfChanges(stated: Scenario, models: Models): Procedure<Scenario> {
+function* periodOfChanges(stated: PlannedScenario, models: Models): Procedure<PlannedScenario> {
   const { warmUp, faults, expect } = stated;
   const last = Math.max(warmUp, lastChangeOf(stated));
   const until = (end: Instant) => fixed(stated, warmUp, end);
@@ -286,10 +302,10 @@ function* periodOfChanges(stated: Scenario, models: Models): Procedure<Scenario>
 
 /** Halves the wait after a fault if the system and its bounds are back to normal in half of that time. */
 function* briefIfQuick(
-  after: (time: Duration) => Scenario,
+  after: (time: Duration) => PlannedScenario,
   wait: Duration,
   models: Models,
-): Procedure<Scenario> {
+): Procedure<PlannedScenario> {
   const brief = after(wait / 2);
   const trial = yield* trialOf(brief, models, [brief.seed]);
   if (!isComplete(trial)) return brief;
@@ -301,10 +317,10 @@ function* briefIfQuick(
 
 /** A fault without an end and without a visible transient applies to the rest of the run. */
 function withOutage(
-  scenario: Scenario,
+  scenario: PlannedScenario,
   { evaluator, scenario: piloted }: Trial,
   recoveredAt: Instant,
-): Scenario {
+): PlannedScenario {
   const { warmUp, duration, faults, timing } = scenario;
   const from = Math.max(
     warmUp,
@@ -317,6 +333,6 @@ function withOutage(
   const { restoredAt = Infinity } = evaluator.runs[0]!;
   const end = Math.max(Math.min(recoveredAt, restoredAt), ...ends);
   const to = Math.min(duration, bordersOf(piloted, scenario.seed).find((at) => at >= end) ?? duration);
-  const limited = { ...scenario, timing: { ...timing!, outage: { from, to: to > from ? to : duration } } };
+  const limited = withPlan(scenario, { outage: { from, to: to > from ? to : duration } });
   return from < duration && outageOf(limited) ? limited : scenario;
 }

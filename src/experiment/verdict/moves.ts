@@ -10,11 +10,12 @@ import { numbersFrom } from '../../kernel/collect.js';
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import { isCorrectness } from '../../scenario/expectations/bounded.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { Models } from '../../scenario/source.js';
-import { entriesOf, isMovable, withTimes } from '../../scenario/timing.js';
+import { entriesOf, isMovable } from '../../scenario/timing.js';
 import { ceilingOf, FLOOR, LEAD, MOVES, SEEDS, seedsWithin } from '../evaluate/budget.js';
 import { CLEAR_FACTOR } from '../evaluate/stopping.js';
 import { ARRIVAL, regularWork } from '../run/course.js';
+import { withTimes } from '../run/other-times.js';
+import type { PlannedScenario } from '../run/run-plan.js';
 import { schedulesOf } from '../run/schedules.js';
 import { type Findings, firmReasonsOf, missedIn, type Probe, withFacts } from './findings.js';
 import { chooseTimes, hasOpenTimes } from './horizon.js';
@@ -41,7 +42,7 @@ export const movedFaults: Probe = {
 function* moveFaults(found: Findings, inquiry: Inquiry): Procedure<Findings> {
   const { measured } = found;
   const { scenario, evaluator } = measured;
-  const { models, scenario: stated } = inquiry;
+  const { models } = inquiry;
   const count = countOf(measured, inquiry);
   const suspects: { readonly trial: Trial; readonly size: number }[] = [];
   let tried = 0;
@@ -67,7 +68,7 @@ function* moveFaults(found: Findings, inquiry: Inquiry): Procedure<Findings> {
   const own = withFacts(found, tried > 0 ? { faultTimes: tried } : {});
   const timeOf = (trial: Trial) => trial.scenario.faults.find(isMovable)!.at / SECOND;
   for (const { trial } of suspects.sort((a, b) => b.size - a.size).slice(0, MOVES.confirmed)) {
-    const missed = yield* confirm(trial, inquiry, yield* asReplayed(stated, trial.scenario, models));
+    const missed = yield* confirm(trial, inquiry, yield* asReplayed(trial.scenario, inquiry));
     // An open bound at the stated time matters more than one at another time.
     if (isMissed(missed) && (missesOf(missed).verdict === 'fail' || firmReasonsOf(own, inquiry).length === 0))
       return missedIn(missed, own, { moved: { from_s: timeOf(measured), to_s: timeOf(missed) } });
@@ -100,19 +101,24 @@ function movingWith(scenario: Scenario): Scenario['expect'] {
 }
 
 /** The scenario with its faults later by `shift` ns, and with the expectations that apply then. */
-export function movedBy(scenario: Scenario, shift: number): Scenario {
-  const { outage, isChosen } = scenario.timing ?? {};
+export function movedBy(scenario: PlannedScenario, shift: number): PlannedScenario {
+  const { outage, isChosen } = scenario.plan ?? {};
   const duration = scenario.duration + (isChosen ? Math.max(0, shift) : 0);
   const moved = outage && { outage: { from: outage.from + shift, to: outage.to + shift } };
   return checking(withTimes(scenario, { shift, duration }, moved), movingWith(scenario));
 }
 
 /** At another time, the recovery may take longer. A replay that states the time chooses the duration anew, too. */
-function* asReplayed(stated: Scenario, moved: Scenario, models: Models): Procedure<Scenario> {
+function* asReplayed(moved: PlannedScenario, inquiry: Inquiry): Procedure<PlannedScenario> {
+  const { scenario: stated, models } = inquiry;
   if (!hasOpenTimes(stated)) return moved;
   const shift = moved.faults.find(isMovable)!.at - stated.faults.find(isMovable)!.at;
   return checking(
-    yield* chooseTimes(withTimes(stated, { warmUp: moved.warmUp, shift }, { open: ['duration'] }), models),
+    yield* chooseTimes(
+      withTimes(stated, { warmUp: moved.warmUp, shift, open: ['duration'] }),
+      models,
+      inquiry,
+    ),
     moved.expect,
   );
 }

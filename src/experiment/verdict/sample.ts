@@ -3,14 +3,14 @@
 import type { Reason } from '../../analysis/results/reason.js';
 import { roundUp } from '../../analysis/stats/round-up.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { withTimes } from '../../scenario/timing.js';
 import { ALLOWANCE, FLOOR, GROWTH, LENGTHENINGS_MAX, SEEDS } from '../evaluate/budget.js';
 import { bySeedOf } from '../evaluate/evaluator.js';
 import { isAboutLater, isAwaited, isFailure } from '../evaluate/reasons.js';
 import { changeOf } from '../run/constant-load.js';
 import { changesOf } from '../run/course.js';
 import { continuing } from '../run/earlier.js';
+import { withTimes } from '../run/other-times.js';
+import type { PlannedScenario } from '../run/run-plan.js';
 import { seedsOf } from '../run/simulate.js';
 import {
   durationFor,
@@ -54,7 +54,7 @@ export function* sample(first: Trial, inquiry: Inquiry, mayLengthen: boolean): P
 /** Runs a variant of a trial from the same first seed. */
 export function repeated(
   { evaluator: { runs } }: Trial,
-  scenario: Scenario,
+  scenario: PlannedScenario,
   { models, hasFixedRuns, stopping, isScreening, workLeft }: Inquiry,
 ): Procedure<Trial> {
   const seeds = hasFixedRuns ? runs.map(({ seed }) => seed) : seedsOf(runs[0]!.seed, SEEDS.max);

@@ -29,24 +29,25 @@ import { changesOf } from '../run/course.js';
 import { unsettledReasons } from '../run/hazards/index.js';
 import type { Collector } from '../run/job.js';
 import { dueAt } from '../run/milestones.js';
+import type { PlannedScenario } from '../run/run-plan.js';
 import { seedAt } from '../run/seeds.js';
 import { seedsOf } from '../run/simulate.js';
 import type { RunSummary } from '../run/summary.js';
 
 /** The driver passes the runs of these seeds to the collector, until it has as many as it wants. */
 export interface Request {
-  readonly scenario: Scenario;
+  readonly scenario: PlannedScenario;
   readonly seeds: readonly string[];
   readonly collector: Collector;
   /** Single runs that will probably be requested next. A driver may begin them on idle cores. */
-  readonly upcoming?: readonly { readonly scenario: Scenario; readonly seed: string }[];
+  readonly upcoming?: readonly { readonly scenario: PlannedScenario; readonly seed: string }[];
 }
 
 export type Procedure<T> = Generator<Request, T, void>;
 
 /** A scenario with its runs. */
 export interface Trial {
-  readonly scenario: Scenario;
+  readonly scenario: PlannedScenario;
   readonly evaluator: Evaluator;
 }
 
@@ -80,7 +81,13 @@ export const reasonsOf = ({ scenario, evaluator }: Trial, { isApart }: Question)
 /** Whether a bound is on a statistic that more time only makes more precise. */
 export const isOfWholeRun = (bound: Expectation): boolean => isMetric(bound) && !boundedBy(bound)!.isMaximum;
 
-export interface Question {
+/** What the runs are for, as far as that decides their length. */
+export interface Purpose {
+  /** Set for a value of a search, which steps outward if runs near saturation are too short for a verdict. */
+  readonly isSearched?: boolean;
+}
+
+export interface Question extends Purpose {
   /** The scenario as it was parsed, before any times were chosen. */
   readonly scenario: Scenario;
   readonly models: Models;
@@ -137,7 +144,7 @@ export const isComplete = ({ evaluator: { runs, lost } }: Trial): boolean =>
 
 /** Runs all seeds or, with `stopping`, as many as the stopping rule asks for. */
 export function* trialOf(
-  scenario: Scenario,
+  scenario: PlannedScenario,
   models: Models,
   seeds: readonly string[],
   stopping?: EvaluatorOptions,
@@ -236,7 +243,7 @@ export function* confirmedMiss(suspect: Trial, inquiry: Inquiry): Procedure<Tria
 }
 
 /** The scenario with only these expectations. Observed rules stay, because they excuse their violations. */
-export const checking = (scenario: Scenario, expect: readonly Expectation[]): Scenario => ({
+export const checking = (scenario: PlannedScenario, expect: readonly Expectation[]): PlannedScenario => ({
   ...scenario,
   expect,
   observe: scenario.observe.filter(({ kind }) => kind === 'invariant'),

@@ -10,16 +10,18 @@ import { sumOf } from '../../kernel/collect.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Collector, FinishedRun, Point } from '../run/job.js';
 import { memoFor } from '../run/memo.js';
+import type { PlannedScenario } from '../run/run-plan.js';
 import { type Job, type Progress, type Runner, runAll, type Work } from '../run/runs.js';
 import { needsPilots, type Pilot, pilotSeeds, settleWarmUp } from '../run/warm-up.js';
 import { withEqualPeriods } from './equal-periods.js';
 import { chooseTimes, hasOpenTimes, hasOpenWarmUp } from './horizon.js';
-import type { Procedure } from './trials.js';
+import type { Procedure, Purpose } from './trials.js';
 
 export type { Collector };
 
 export interface Plan<V extends Point, C extends Collector>
-  extends Partial<Pick<Work, 'label' | 'before' | 'advanced' | 'isPart' | 'progress'>> {
+  extends Purpose,
+    Partial<Pick<Work, 'label' | 'before' | 'advanced' | 'isPart' | 'progress'>> {
   readonly variants: readonly V[];
   /** The seeds that every variant uses, in order. Their number is the maximum number of runs of a variant. */
   readonly seeds: readonly string[];
@@ -56,11 +58,23 @@ export const GROWING_MAX = 16;
 
 /** Yields after each run. If the command is interrupted, it ends although some variants are not complete. */
 export async function* runVariants<V extends Point, C extends Collector>(
-  { variants, seeds, collect, isInterleaved, label = variants[0]?.name ?? '', ...work }: Plan<V, C>,
+  {
+    variants,
+    seeds,
+    collect,
+    isInterleaved = false,
+    isSearched = false,
+    label = variants[0]?.name ?? '',
+    ...work
+  }: Plan<V, C>,
   runner: Runner,
 ): AsyncGenerator<VariantRuns<V, C>, void, void> {
   if (variants.length === 0 || seeds.length === 0) return;
-  const warm = await warmedUp(await withChosenTimes(variants, isInterleaved === true, runner), seeds, runner);
+  const warm = await warmedUp(
+    await withChosenTimes(variants, runner, { isInterleaved, isSearched }),
+    seeds,
+    runner,
+  );
   const open = new Map<V, OpenVariant<C>>(warm.map((variant) => [variant, { runs: 0 }]));
   const collectorOf = (variant: V) => (open.get(variant)!.collector ??= collect(variant));
   const wantedOf = (variant: V) => Math.min(collectorOf(variant).wanted ?? Infinity, seeds.length);
@@ -161,17 +175,18 @@ export async function begin(job: Job, runner: Runner): Promise<void> {
 /** Chooses the times that the scenarios leave out. */
 export async function withChosenTimes<P extends Point>(
   points: readonly P[],
-  areEqual: boolean,
   runner: Runner,
+  { isInterleaved, ...purpose }: Purpose & { readonly isInterleaved?: boolean } = {},
 ): Promise<readonly P[]> {
   const stated = points.map(({ scenario }) => scenario);
   if (!stated.some((each) => hasOpenTimes(each) || hasOpenWarmUp(each))) return points;
-  const chosen: Scenario[] = [];
+  const chosen: PlannedScenario[] = [];
   for (const point of points)
     chosen.push(
-      (await runProcedure(chooseTimes(point.scenario, point.models), point, runner)) ?? point.scenario,
+      (await runProcedure(chooseTimes(point.scenario, point.models, purpose), point, runner)) ??
+        point.scenario,
     );
-  return (areEqual ? withEqualPeriods(stated, chosen) : chosen).map((scenario, i) => ({
+  return (isInterleaved ? withEqualPeriods(stated, chosen) : chosen).map((scenario, i) => ({
     ...points[i]!,
     scenario,
   }));

@@ -10,10 +10,10 @@ import type { ExpectationResult, Result } from '../../analysis/results/result.js
 import { worst } from '../../analysis/verdict.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Setting } from '../../scenario/settings.js';
-import { timeSettings } from '../../scenario/timing.js';
 import { addedWorkOf, ceilingOf, FLOOR } from '../evaluate/budget.js';
 import { operationsOf } from '../evaluate/evaluator.js';
 import { guardReasons, isAwaited, isFailure, type Outcome, verdictOfReason } from '../evaluate/reasons.js';
+import { timeSettings } from '../run/other-times.js';
 import { laterPeriods } from './continuation.js';
 import { distantJobs } from './distant-jobs.js';
 import { type Findings, firmReasonsOf, withFacts } from './findings.js';

@@ -7,8 +7,8 @@
  */
 
 import { setImmediate } from 'node:timers/promises';
+import { earlierRun } from '../../experiment/run/run-plan.js';
 import { dropped, type Executor, type Outcome } from '../../experiment/run/runs.js';
-import { earlierRun } from '../../scenario/timing.js';
 import { claim, createTicket } from './ticket.js';
 import type { WorkerPool } from './worker-pool.js';
 

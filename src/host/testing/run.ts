@@ -6,6 +6,7 @@ import { createEvaluator, type Evaluator } from '../../experiment/evaluate/evalu
 import { addsRuns } from '../../experiment/evaluate/stopping.js';
 import { theoryOf } from '../../experiment/predict/theory.js';
 import type { FinishedRun } from '../../experiment/run/job.js';
+import { withoutPlan } from '../../experiment/run/run-plan.js';
 import { seedsOf, simulate } from '../../experiment/run/simulate.js';
 import { withWarmUp } from '../../experiment/run/warm-up.js';
 import { evaluateRecord, runProcedureHere } from '../../experiment/run-one.js';
@@ -95,7 +96,7 @@ function* runAll(what: Runnable, parts: Parts, seeds: readonly string[]): Iterab
   const { models, file, settings } = what;
   const own = Object.keys(parts).length === 0;
   if (own && what.missing !== undefined) throw what.missing;
-  const stated = own ? withChosenTimes(what) : withHuntDefaults(what.scenario);
+  const stated = own ? withChosenTimes(what) : withHuntDefaults(withoutPlan(what.scenario));
   const scenario = withWarmUp({ ...stated, ...parts }, models, seeds);
   // If parts of the scenario were replaced, the file is omitted, because no command could reproduce the run from it.
   const origin = own && file !== undefined ? { file, settings: settings ?? [] } : {};

@@ -14,6 +14,7 @@ import { VIOLATING_SHARE_MAX } from '../../../src/analysis/results/subject.js';
 import type { Verdict } from '../../../src/analysis/verdict.js';
 import { createEvaluator } from '../../../src/experiment/evaluate/evaluator.js';
 import type { FinishedRun } from '../../../src/experiment/run/job.js';
+import { withTimes } from '../../../src/experiment/run/other-times.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { put } from '../../../src/kernel/collect.js';
 import { createStreams } from '../../../src/kernel/random.js';
@@ -21,7 +22,6 @@ import { MILLISECOND } from '../../../src/kernel/time.js';
 import { boundedBy } from '../../../src/scenario/expectations/bounded.js';
 import { holds } from '../../../src/scenario/expectations/holds.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
-import { withTimes } from '../../../src/scenario/timing.js';
 import { countMaxOf } from '../../support/binomial.mjs';
 import { decidedBy } from '../../support/decided.js';
 import { effort } from '../../support/effort.js';
@@ -94,7 +94,7 @@ function experiments({ scenario, runs }: Population, uniform: () => number, trut
         first ??= drawn;
         return { ...drawn, seed, summary: { ...drawn.summary, seed } };
       },
-      withTimes(scenario, {}, { open: [] }),
+      withTimes(scenario, { open: [] }),
     );
     const isDecided = verdict !== 'inconclusive';
     const isFirstWrong =

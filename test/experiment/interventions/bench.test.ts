@@ -1,9 +1,9 @@
 /** The runs of changed designs. */
 import { expect, test } from 'vitest';
 import { createBench } from '../../../src/experiment/explain/interventions/bench.js';
+import { earlierRun } from '../../../src/experiment/run/run-plan.js';
 import { runProcedureHere } from '../../../src/experiment/run-one.js';
 import { chooseTimes } from '../../../src/experiment/verdict/horizon.js';
-import { earlierRun } from '../../../src/scenario/timing.js';
 import { sourceOfText } from '../../support/advice.js';
 import { runnerOf } from '../../support/runner.js';
 

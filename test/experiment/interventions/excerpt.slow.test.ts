@@ -6,10 +6,10 @@ import { excerptOf } from '../../../src/experiment/explain/interventions/excerpt
 import type { Clues } from '../../../src/experiment/explain/interventions/priority.js';
 import { usedBy } from '../../../src/experiment/explain/interventions/score.js';
 import { screenOf, shortened } from '../../../src/experiment/explain/interventions/screen.js';
+import { earlierRun } from '../../../src/experiment/run/run-plan.js';
 import { createInProcess } from '../../../src/host/executors/in-process.js';
 import { openScenario } from '../../../src/host/files/scenario-file.js';
 import { SECOND } from '../../../src/kernel/time.js';
-import { earlierRun } from '../../../src/scenario/timing.js';
 import { advised, sourceOfText } from '../../support/advice.js';
 import { ROOT } from '../../support/repository.js';
 import { runnerOf } from '../../support/runner.js';

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { limitResult } from '../../../src/analysis/results/limit.js';
 import { sizingResult } from '../../../src/analysis/results/sweep.js';
+import { withPlan } from '../../../src/experiment/run/run-plan.js';
 import { seedsOf } from '../../../src/experiment/run/simulate.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { findSize } from '../../../src/experiment/search/size/find.js';
@@ -64,7 +65,7 @@ test.each([
 test('only a run that cannot meet its bound stops early', () => {
   const runOf = (waitMs: number, stopsIfHopeless: boolean) =>
     runOne(
-      { ...parsed(design(waitMs)), stopsIfHopeless: stopsIfHopeless && { factor: 20, misses: 0 } },
+      withPlan(parsed(design(waitMs)), stopsIfHopeless ? { stopsIfHopeless: { factor: 20, misses: 0 } } : {}),
       models,
       '1',
     ).summary;

@@ -7,7 +7,6 @@ import { chooseTimes } from '../../../src/experiment/verdict/horizon.js';
 import { trialOf } from '../../../src/experiment/verdict/trials.js';
 import { decide } from '../../../src/experiment/verdict/verdict.js';
 import { SECOND } from '../../../src/kernel/time.js';
-import type { Scenario } from '../../../src/scenario/scenario.js';
 import { sourceOfText } from '../../support/advice.js';
 
 /** The seconds that the chosen run lasts after a pause of 10 s. The backlog drains in `10 s × rate / (100 − rate)`. */
@@ -55,10 +54,9 @@ test('near saturation, a search measures half as long as a run', async () => {
 nodes: { api: { model: service, params: { threads: 4, operations: [ wait exponential(20ms) ] } } }
 clients: { users: { target: api, arrivals: poisson(196/s) } }
 expect: [ p99(users) < 5s ]`).load();
-  const lengthOf = (stated: Scenario) => {
-    const { warmUp, duration } = runProcedureHere(chooseTimes(stated, models), models);
+  const lengthOf = (isSearched: boolean) => {
+    const { warmUp, duration } = runProcedureHere(chooseTimes(scenario, models, { isSearched }), models);
     return duration - warmUp;
   };
-  const searched = { ...scenario, timing: { ...scenario.timing!, isSearched: true } } as const;
-  expect(lengthOf(searched) / lengthOf(scenario)).toBeCloseTo(0.5, 1);
+  expect(lengthOf(true) / lengthOf(false)).toBeCloseTo(0.5, 1);
 });

@@ -118,7 +118,7 @@ describe('a file without a duration', () => {
       faults: '[{ at: 10s, for: 30s, slow: api, by: 10 }]',
     });
     // 30 s × (50 - 6.7)/s = 1,300 requests drain at 16.7/s, and 90 % of them are gone at 110 s.
-    expect(Math.abs(scenario.timing!.outage!.to / SECOND - 110)).toBeLessThan(15);
+    expect(Math.abs(scenario.plan!.outage!.to / SECOND - 110)).toBeLessThan(15);
     expect(scenario.duration / SECOND).toBeGreaterThan(120);
   });
 
@@ -159,7 +159,7 @@ describe('a file without a duration', () => {
       [ARRIVALS]: 'poisson(5/s)',
       faults: '[{ crash: primary(api) }]',
     });
-    const { from, to } = scenario.timing!.outage!;
+    const { from, to } = scenario.plan!.outage!;
     expect((to - from) / SECOND).toBeGreaterThanOrEqual(295);
     expect((to - from) / SECOND).toBeLessThan(340);
   });

@@ -27,7 +27,7 @@ function setUp(isCold: boolean, speed: number) {
     );
   const assisted = createAssisted(here, { ...here, offer }, isCold);
   const run = (seeds: string, earlier: string[] = []) => {
-    const point = { name: 'a', scenario: { timing: { earlier: earlier.map((seed) => ({ seed })) } } };
+    const point = { name: 'a', scenario: { plan: { earlier: earlier.map((seed) => ({ seed })) } } };
     return Promise.all([...seeds].map((seed) => assisted.run({ point, seed } as unknown as Job)));
   };
   return { log, assisted, run };

@@ -3,8 +3,8 @@ import { expect, test, vi } from 'vitest';
 import { continuing } from '../../../src/experiment/run/earlier.js';
 import { simulateAndFollow, withSpans } from '../../../src/experiment/run/follow.js';
 import { simulateOrContinue } from '../../../src/experiment/run/open-runs.js';
+import { withTimes } from '../../../src/experiment/run/other-times.js';
 import { SECOND } from '../../../src/kernel/time.js';
-import { withTimes } from '../../../src/scenario/timing.js';
 import { parsed } from '../../support/evaluated.js';
 import { models } from '../../support/small-scenario.js';
 

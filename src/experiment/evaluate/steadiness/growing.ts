@@ -125,7 +125,7 @@ function backlogOf({ scenario, stocks }: Observed, queue: Stock, certain: boolea
   const from = mean(levels.slice(0, 2));
   const to = mean(levels.slice(-2));
   const isAtPeak =
-    scenario.timing?.isHeldAtPeak ??
+    scenario.plan?.isHeldAtPeak ??
     (dayOf(scenario) === undefined && dailyIn(scenario.clients).some(({ peak }) => peak > 1));
   const perSecond = ((to - from) * SECOND) / ((levels.length - 2) * windowStep(scenario.duration));
   return {

@@ -10,9 +10,9 @@ import { stationKey } from '../../../analysis/metrics/station.js';
 import type { Stock } from '../../../analysis/record/stocks.js';
 import type { DeploymentRecord } from '../../../analysis/run-record.js';
 import { put } from '../../../kernel/collect.js';
-import type { Scenario } from '../../../scenario/scenario.js';
 import { changeOf, changeWith } from '../../run/constant-load.js';
 import { behindQueues } from '../../run/hazards/index.js';
+import type { PlannedScenario } from '../../run/run-plan.js';
 import type { RunSummary } from '../../run/summary.js';
 import { FLOOR } from '../budget.js';
 import { trackStocks } from '../stocks.js';
@@ -25,7 +25,7 @@ export interface AtGuard extends Pick<RunSummary, 'endedAt'> {
   readonly queues: readonly Stock[];
 }
 
-export function createObserved(scenario: Scenario, loads: ReadonlyMap<string, StatedQueue>) {
+export function createObserved(scenario: PlannedScenario, loads: ReadonlyMap<string, StatedQueue>) {
   const { clients, keyClasses } = scenario;
 
   return {

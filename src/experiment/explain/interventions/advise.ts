@@ -7,7 +7,6 @@ import { greatest } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { isCorrectness } from '../../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../../scenario/expectations/index.js';
-import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
 import { CLOSE_SHARE } from '../../evaluate/boundary.js';
@@ -27,6 +26,7 @@ import {
 import type { Evaluator } from '../../evaluate/evaluator.js';
 import { addsRuns } from '../../evaluate/stopping.js';
 import { isSystem } from '../../run/is-system.js';
+import type { PlannedScenario } from '../../run/run-plan.js';
 import type { Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';
 import { laterPeriod } from '../../verdict/continuation.js';
@@ -74,7 +74,7 @@ export function isRepairable({ verdict, reasons }: Pick<Result, 'verdict' | 'rea
 /** A design that fails. */
 export interface Failing extends Editable {
   /** The scenario of the runs that the report shows. */
-  readonly shown: Scenario;
+  readonly shown: PlannedScenario;
   readonly onAdvice?: Listener['onAdvice'] | undefined;
   readonly remediesMax?: number | undefined;
   /** Work for this thread, while a spare core runs the first variants. */
@@ -122,9 +122,9 @@ export async function withAdvice(
 
 /** The scenario in which the failure shows, or `undefined` if the file states its times. */
 function timesOfFailure(
-  shown: Scenario,
+  shown: PlannedScenario,
   { followUp = {}, reasons, steadiness }: Result,
-): Scenario | undefined {
+): PlannedScenario | undefined {
   const { continuedTo_s, heldUntil_s, extendedFrom_s, moved } = followUp;
   if (
     continuedTo_s &&
@@ -132,11 +132,11 @@ function timesOfFailure(
     reasons.some(({ kind }) => kind === 'growing backlog')
   )
     return laterPeriod(shown, Math.round(continuedTo_s * SECOND));
-  return shown.timing?.isChosen || heldUntil_s !== undefined || extendedFrom_s || moved ? shown : undefined;
+  return shown.plan?.isChosen || heldUntil_s !== undefined || extendedFrom_s || moved ? shown : undefined;
 }
 
 /** Runs at other times may check fewer expectations than the result lists. */
-const checkedIn = ({ expect }: Scenario, { expectations }: Result): readonly ExpectationResult[] =>
+const checkedIn = ({ expect }: PlannedScenario, { expectations }: Result): readonly ExpectationResult[] =>
   expectations.filter(({ text }) => expect.some((each) => each.text === text));
 
 /** A growing backlog can leave a bound undecided that it would violate in the end. */

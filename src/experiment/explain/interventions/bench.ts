@@ -4,12 +4,14 @@ import { put } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { ifMistake, type LoadedScenario } from '../../../scenario/source.js';
-import { isMovable, withShortened, withTimes } from '../../../scenario/timing.js';
+import { isMovable } from '../../../scenario/timing.js';
 import { workOf } from '../../evaluate/budget.js';
 import { createEvaluator, type Evaluator } from '../../evaluate/evaluator.js';
 import { addsRuns } from '../../evaluate/stopping.js';
 import { theoryOf } from '../../predict/theory.js';
 import type { Point } from '../../run/job.js';
+import { withShortened, withTimes } from '../../run/other-times.js';
+import { type PlannedScenario, type RunPlan, withPlan } from '../../run/run-plan.js';
 import type { Progress, Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';
 import { needsPilots } from '../../run/warm-up.js';
@@ -25,7 +27,7 @@ interface Observing {
   /** Returns the number of runs that a variant needs. By default it uses all seeds, with a limit on events. */
   readonly wanted?: ((evaluator: Evaluator) => number) | undefined;
   /** Ends the runs of a variant as soon as one of them is hopeless. */
-  readonly stopsIfHopeless?: Scenario['stopsIfHopeless'];
+  readonly stopsIfHopeless?: RunPlan['stopsIfHopeless'] | undefined;
   readonly excerpt?: Excerpt | undefined;
   /** Gives each variant the times of its own verdict, which can then use the same runs. */
   readonly hasOwnTimes?: boolean;
@@ -78,7 +80,7 @@ export function createBench(
   { source, settings }: Editable,
   label: string,
   runner: Runner,
-  shown?: Scenario,
+  shown?: PlannedScenario,
 ): Bench {
   const load = loaderOf({ source, settings }, shown);
   const counts = { runs: 0, wholeRuns: 0, skippedWork: 0 };
@@ -167,7 +169,7 @@ function count(
   counts.skippedWork += Math.round(workOf(scenario, { events: pace * skipped }));
 }
 
-function loaderOf({ source, settings }: Editable, shown: Scenario | undefined): Bench['load'] {
+function loaderOf({ source, settings }: Editable, shown: PlannedScenario | undefined): Bench['load'] {
   const loaded = new Map<string, LoadedScenario | undefined>();
   const load: Bench['load'] = (changes) => {
     const key = JSON.stringify(changes);
@@ -187,9 +189,9 @@ function loaderOf({ source, settings }: Editable, shown: Scenario | undefined): 
 export const freshSeeds = (count: number): readonly string[] => seedsOf('confirm-1', count);
 
 /** Pilot runs must reach their end. */
-const stoppingAt = <P extends Point>(stopsIfHopeless: Scenario['stopsIfHopeless'], point: P): P =>
+const stoppingAt = <P extends Point>(stopsIfHopeless: Observing['stopsIfHopeless'], point: P): P =>
   stopsIfHopeless && !hasOpenTimes(point.scenario) && !needsPilots(point.scenario)
-    ? { ...point, scenario: { ...point.scenario, stopsIfHopeless } }
+    ? { ...point, scenario: withPlan(point.scenario, { stopsIfHopeless }) }
     : point;
 
 const untilStopped = ({ runs, lost }: Evaluator): number =>
@@ -201,7 +203,7 @@ function withCommonWarmUp(base: () => Point, runner: Runner) {
   const isOpen = ({ scenario }: Point) => hasOpenWarmUp(scenario) && !hasOpenTimes(scenario);
   return async <P extends Point>(points: readonly P[]): Promise<readonly P[]> => {
     if (!points.every(isOpen)) return points;
-    chosen ??= withChosenTimes([base()], false, runner);
+    chosen ??= withChosenTimes([base()], runner);
     const { warmUp } = (await chosen)[0]!.scenario;
     return points.map((each) => ({ ...each, scenario: withTimes(each.scenario, { warmUp }) }));
   };
@@ -210,10 +212,14 @@ function withCommonWarmUp(base: () => Point, runner: Runner) {
 const faultAt = ({ faults }: Scenario) => faults.find(isMovable)?.at ?? 0;
 
 /** Gives a variant the times of `shown`, and the expectations that apply then. */
-function atTimesOf(shown: Scenario | undefined, variant: LoadedScenario, isChanged: boolean): LoadedScenario {
+function atTimesOf(
+  shown: PlannedScenario | undefined,
+  variant: LoadedScenario,
+  isChanged: boolean,
+): LoadedScenario {
   if (shown?.timing === undefined) return variant;
-  const scenario = withShortened(variant.scenario, shown.timing.shortened);
-  const { warmUp, warmUpBy, duration, timing } = shown;
+  const scenario = withShortened(variant.scenario, shown.plan?.shortened);
+  const { warmUp, warmUpBy, duration, timing, plan } = shown;
   const times = {
     ...(warmUpBy.kind === 'time' && { warmUp }),
     duration,
@@ -221,9 +227,10 @@ function atTimesOf(shown: Scenario | undefined, variant: LoadedScenario, isChang
   };
   const expect = scenario.expect.filter(({ text }) => shown.expect.some((each) => each.text === text));
   // Only the unchanged design has earlier runs. One that went beyond the period has a digest that no variant can match.
-  const earlier = isChanged || timing.earlier?.some(({ isPast }) => isPast) ? undefined : timing.earlier;
-  const own = { ...timing, earlier, timers: scenario.timing!.timers };
-  return { ...variant, scenario: checking(withTimes(scenario, times, own), expect) };
+  const earlier = isChanged || plan?.earlier?.some(({ isPast }) => isPast) ? undefined : plan?.earlier;
+  const timed = withTimes(scenario, times, { ...plan, earlier, stopsIfHopeless: undefined });
+  const own = { ...timed, timing: { ...timing, timers: scenario.timing!.timers } };
+  return { ...variant, scenario: checking(own, expect) };
 }
 
 function collectorOf(

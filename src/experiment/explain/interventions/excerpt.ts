@@ -9,18 +9,19 @@ import { roundUp } from '../../../analysis/stats/round-up.js';
 import type { Duration } from '../../../kernel/time.js';
 import { type Expectation, isMetric } from '../../../scenario/expectations/index.js';
 import type { Windowed } from '../../../scenario/expectations/windowed.js';
-import type { Scenario } from '../../../scenario/scenario.js';
-import { isMovable, withTimes } from '../../../scenario/timing.js';
+import { isMovable } from '../../../scenario/timing.js';
 import { GROWTH, LEAD } from '../../evaluate/budget.js';
 import { changesOf, longestCycle, regularWork } from '../../run/course.js';
 import { canBeDiluted } from '../../run/disturbed-bounds.js';
 import { slowestWorkOf } from '../../run/milestones.js';
+import { withTimes } from '../../run/other-times.js';
+import type { PlannedScenario } from '../../run/run-plan.js';
 import { limitsMisses } from '../../run/simulate/hopeless.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
 
 /** Gives the failing scenario, or a variant of it, the times and the bounds of the excerpt. */
-export type Excerpt = (variant: Scenario) => Scenario;
+export type Excerpt = (variant: PlannedScenario) => PlannedScenario;
 
 /** The largest share of bad operations that a scaled bound allows. */
 const ALLOWED_MAX = 0.5;
@@ -32,7 +33,7 @@ export function excerptOf(
   { warmUp: wholeWarmUp, settledAt, missedUntil }: Observation,
   { scenario, faulted, isOfSafety }: Clues,
 ): Excerpt | undefined {
-  const { faults, duration, expect, timing } = scenario;
+  const { faults, duration, expect, timing, plan } = scenario;
   const isCalm =
     changesOf({ ...scenario, faults: [] }).length + regularWork(scenario).length + longestCycle(scenario) ===
     0;
@@ -50,12 +51,11 @@ export function excerptOf(
   const shift = mayMove ? Math.min(0, warmUp + roundUp(Math.ceil(LEAD * disturbed)) - changes[0]!) : 0;
   // A change may prolong the aftermath.
   const length = roundUp(Math.min(last + disturbed, duration) + shift - warmUp);
-  const scaled = (each: Expectation) =>
-    within(length, each, timing?.outage ? length : duration - wholeWarmUp);
+  const scaled = (each: Expectation) => within(length, each, plan?.outage ? length : duration - wholeWarmUp);
   if (disturbed === 0 || warmUp + length > LENGTH_MAX * duration || !expect.every(scaled)) return undefined;
-  const outage = timing?.outage && {
-    from: timing.outage.from + shift,
-    to: Math.min(warmUp + length, timing.outage.to + shift),
+  const outage = plan?.outage && {
+    from: plan.outage.from + shift,
+    to: Math.min(warmUp + length, plan.outage.to + shift),
   };
   return (variant) => ({
     ...withTimes(variant, { warmUp, duration: warmUp + length, shift }, { outage }),

@@ -19,13 +19,14 @@ import { modelOf } from '../../../scenario/model-of.js';
 import { stepsOf } from '../../../scenario/node-group.js';
 import { resizedBy } from '../../../scenario/resized.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import type { PlannedScenario } from '../../run/run-plan.js';
 import { addsCapacity, breaksLoop, type Candidate } from './candidate.js';
 import { totalDuration } from './ladder.js';
 import { type Observation, pressureAt, pressureOn } from './observation.js';
 
 /** What is known about a failure before any change is tried. */
 export interface Clues {
-  readonly scenario: Scenario;
+  readonly scenario: PlannedScenario;
   /** The indexes of the failed expectations. */
   readonly failed: readonly number[];
   /** Whether a safety property is violated. */

@@ -13,8 +13,8 @@ import { stocksOf, usualLevels } from '../../../analysis/record/stocks.js';
 import type { TimeSeries } from '../../../analysis/record/time-series.js';
 import type { Phase } from '../../../analysis/results/phases.js';
 import { joined } from '../../../kernel/collect.js';
-import type { Scenario } from '../../../scenario/scenario.js';
 import { risesOf } from '../../run/grid.js';
+import type { PlannedScenario } from '../../run/run-plan.js';
 import type { Subject } from './subjects.js';
 
 export interface Column extends Period {
@@ -29,7 +29,7 @@ const WINDOW_SHARE_MAX = 0.1;
 const WINDOW_SAMPLES = 100;
 
 export function columnsOf(
-  scenario: Scenario,
+  scenario: PlannedScenario,
   record: TimeSeries,
   subjects: readonly Subject[],
   violatedAt?: Period['to'],
@@ -46,7 +46,7 @@ export function columnsOf(
     events.flatMap(({ at, until }) => (until === undefined ? [] : { from: at, to: until })),
   );
   const rises = within(risesOf(scenario));
-  const { outage } = scenario.timing ?? {};
+  const { outage } = scenario.plan ?? {};
   const changes = within(outage && scenario.faults.length + rises.length === 0 ? [outage] : []);
   const all = joined([...faults, ...rises, ...changes].sort((a, b) => a.from - b.from));
   const worst = worstWindow(record, whole, subjects);
@@ -57,7 +57,7 @@ export function columnsOf(
   const during = all[index];
   // A continued run is compared with its own beginning.
   const beginning = widened(grid, { from: 0, to: Math.min(whole.from, end - whole.from) });
-  const calm: Column[] = scenario.timing?.isLater
+  const calm: Column[] = scenario.plan?.isLater
     ? [
         { kind: 'before', ...beginning },
         { kind: 'after', ...whole },

@@ -19,6 +19,7 @@ import { type Accepted, isEmpty, type Lowering, refusedIn } from '../../../sim/c
 import { refusedStep } from '../../../sim/compiled/program.js';
 import { selectorsOf } from '../../../sim/faults/index.js';
 import { BACKLOG, REQUEST_RATE } from '../../../sim/world/part-measures.js';
+import { withoutPlan } from '../run-plan.js';
 import { needsOf } from './needs.js';
 
 /** Other options watch or steer single events and messages. */
@@ -42,17 +43,7 @@ const OPTIONS: Accepted = {
 const SCENARIO: Accepted = {
   any: [
     ...['name', 'question', 'families', 'unknown', 'guesses', 'unstated', 'report', 'seed', 'runs'],
-    ...[
-      'duration',
-      'warmUp',
-      'warmUpBy',
-      'timing',
-      'stopsIfHopeless',
-      'maxEvents',
-      'operations',
-      'keyClasses',
-      'regions',
-    ],
+    ...['duration', 'warmUp', 'warmUpBy', 'timing', 'maxEvents', 'operations', 'keyClasses', 'regions'],
     // These have lists of their own.
     ...['nodes', 'network', 'clients', 'faults', 'expect', 'observe'],
   ],
@@ -231,7 +222,7 @@ function* refusals(scenario: Scenario, models: Models): Iterable<string | false 
   // The step `publish` and the bound `lag` belong to the queue's family, but serve a log too.
   const used = scenario.families.flatMap((family) => family.lowerings);
   for (const { name, model } of scenario.nodes) yield !lowerings.get(name) && `the model ${model}`;
-  yield* under('', scenario, SCENARIO);
+  yield* under('', withoutPlan(scenario), SCENARIO);
   yield* under('network.', scenario.network, withAny(LINK, 'zoneLatency', 'links'));
   for (const link of scenario.network.links)
     yield* under('network.links.', link, withAny(LINK, 'from', 'to', 'both'));

@@ -10,10 +10,10 @@ import { type Instant, SECOND } from '../../../kernel/time.js';
 import type { Bound } from '../../../scenario/expectations/bound.js';
 import { withoutWindow } from '../../../scenario/expectations/index.js';
 import { allowedBy, isBadFor } from '../../../scenario/expectations/worst-key.js';
-import type { Scenario } from '../../../scenario/scenario.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import type { World } from '../../../sim/world/world.js';
 import { rateOf } from '../load.js';
+import type { PlannedScenario } from '../run-plan.js';
 import { listen } from './subjects.js';
 
 /** Fewer bad operations may be chance. */
@@ -23,12 +23,12 @@ const RATE_SAMPLES = 200;
 /** Calls `stop` when a bound on open-loop clients cannot be met any more. Operations count if they end while `isCounting` says so. */
 export function stopIfHopeless(
   world: World,
-  { expect, clients, warmUp, duration, stopsIfHopeless }: Scenario,
+  { expect, clients, warmUp, duration, plan }: PlannedScenario,
   isCounting: () => boolean,
   stop: (reason: string) => void,
 ): void {
-  if (!stopsIfHopeless) return;
-  const { factor, misses } = stopsIfHopeless;
+  if (!plan?.stopsIfHopeless) return;
+  const { factor, misses } = plan.stopsIfHopeless;
   for (const bound of expect.map(withoutWindow)) {
     if (bound.kind !== 'bound' || !limitsMisses(bound)) continue;
     const group = clients.find(({ name }) => name === bound.of);

@@ -38,7 +38,7 @@ export const preparationOf = cached(
       unstated: [],
       timing: undefined,
     };
-    const content = [{ ...scenario, stopsIfHopeless: false, maxEvents: 0 }, models];
+    const content = [{ ...scenario, maxEvents: 0 }, models];
     const known = recent.find((each) => each.simulate === simulate && isSameData(each.content, content));
     const preparation = known?.preparation ?? prepare(scenario, models, simulate, whole.duration);
     if (!known && preparation && recent.push({ content, simulate, preparation }) > RECENT_MAX) recent.shift();

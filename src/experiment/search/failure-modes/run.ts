@@ -11,7 +11,6 @@ import { isCorrectness } from '../../../scenario/expectations/bounded.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { ifMistake, type LoadedScenario, type ScenarioFile } from '../../../scenario/source.js';
-import { withTimes } from '../../../scenario/timing.js';
 import { slowestTimerOf } from '../../collapse/triggers.js';
 import { assumedIn } from '../../evaluate/assumed.js';
 import { budgetOf, SEEDS, withBudget, withShare } from '../../evaluate/budget.js';
@@ -20,6 +19,8 @@ import { type SeedOptions, seedsRequested } from '../../evaluate/until-ci.js';
 import { periodOf } from '../../explain/aggregate.js';
 import type { Point } from '../../run/job.js';
 import { loadOf } from '../../run/load.js';
+import { withTimes } from '../../run/other-times.js';
+import { withPlan } from '../../run/run-plan.js';
 import type { Budget, Runner } from '../../run/runs.js';
 import { runCommand, settingText } from '../../run/seeds.js';
 import { seedsOf } from '../../run/simulate.js';
@@ -140,8 +141,11 @@ const byHarm = (a: FailureMode, b: FailureMode): number =>
 
 function pointOf({ source, settings }: FailureStudy, mode: Mode, own: readonly Setting[]): Point {
   const loaded = source.loadAgain([...settings, ...own]);
-  const timing = { ...loaded.scenario.timing!, hasImpact: true } as const;
-  return { ...loaded, scenario: { ...loaded.scenario, timing }, name: `${source.file}: ${mode.text}` };
+  return {
+    ...loaded,
+    scenario: withPlan(loaded.scenario, { hasImpact: true }),
+    name: `${source.file}: ${mode.text}`,
+  };
 }
 
 const collect = () =>
@@ -167,7 +171,7 @@ async function lengthOf(
     ...settingsFor(mode, longest, base.scenario),
     ...(load?.settingsAt(Math.min(load.stated, LIGHT_LOAD)) ?? []),
   ]);
-  const timed = withTimes(point.scenario, { duration: point.scenario.faults[0]!.at + longest }, { open: [] });
+  const timed = withTimes(point.scenario, { duration: point.scenario.faults[0]!.at + longest, open: [] });
   const probe = await runVariant(
     { ...point, scenario: checking(timed, []) },
     { seeds: [timed.seed], collect },

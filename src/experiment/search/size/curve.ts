@@ -8,7 +8,7 @@ import { greatest, numbersFrom } from '../../../kernel/collect.js';
 import { boundedBy, isBounded } from '../../../scenario/expectations/bounded.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { accepts } from '../../../scenario/source.js';
-import { windowsOf, withTimes } from '../../../scenario/timing.js';
+import { windowsOf } from '../../../scenario/timing.js';
 import { rateIn } from '../../collapse/examine.js';
 import { SEEDS } from '../../evaluate/budget.js';
 import { ANY_LENGTH } from '../../evaluate/steadiness.js';
@@ -17,6 +17,7 @@ import { resourcesOf } from '../../explain/utilisation.js';
 import { theoryOf } from '../../predict/theory.js';
 import { changeOf } from '../../run/constant-load.js';
 import type { Point } from '../../run/job.js';
+import { withTimes } from '../../run/other-times.js';
 import type { Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';
 import type { RunSummary } from '../../run/summary.js';
@@ -121,19 +122,15 @@ export const curveAt =
   };
 
 function withTimesOf({ evaluation: { trial, events } }: TestedValue, scenario: Scenario): Scenario {
-  const { warmUp, duration, timing, faults, expect } = trial.scenario;
+  const { warmUp, duration, plan, faults, expect } = trial.scenario;
   const isConstant =
     changeOf(trial.scenario) === undefined && !expect.some((each) => boundedBy(each)?.isMaximum);
   const length = Math.max(warmUp, ...windowsOf(scenario), Math.ceil((duration * EVENTS) / events));
-  const shift = timing?.isChosen && faults.length > 0 ? faults[0]!.at - scenario.faults[0]!.at : 0;
+  const shift = plan?.isChosen && faults.length > 0 ? faults[0]!.at - scenario.faults[0]!.at : 0;
   const timed = withTimes(
     scenario,
-    { warmUp, duration: isConstant ? Math.min(duration, warmUp + length) : duration, shift },
-    {
-      open: [],
-      ...(timing?.isChosen && { isChosen: true }),
-      ...(timing?.outage && { outage: timing.outage }),
-    },
+    { warmUp, duration: isConstant ? Math.min(duration, warmUp + length) : duration, shift, open: [] },
+    { isChosen: plan?.isChosen, outage: plan?.outage },
   );
   return { ...timed, expect: timed.expect.filter(isBounded) };
 }

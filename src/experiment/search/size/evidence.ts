@@ -7,6 +7,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import { CLOSE_SHARE } from '../../evaluate/boundary.js';
 import { ALLOWANCE, ceilingOf, FLOOR, RUN_OVERHEAD, SEEDS, workOf } from '../../evaluate/budget.js';
 import type { StatedQueue } from '../../evaluate/steadiness/station.js';
+import { withPlan } from '../../run/run-plan.js';
 import type { Budget } from '../../run/runs.js';
 import { needsPilots } from '../../run/warm-up.js';
 import { hasOpenTimes } from '../../verdict/horizon.js';
@@ -87,7 +88,7 @@ export async function* evidenceFor(
   };
   // Pilot runs must reach their end.
   if (state.isCostly && !needsPilots(stated) && !hasOpenTimes(stated)) {
-    const first = await createSample({ ...stated, stopsIfHopeless: HOPELESS }, position, options)(1);
+    const first = await createSample(withPlan(stated, { stopsIfHopeless: HOPELESS }), position, options)(1);
     if (first && !isComplete(first.evaluation().trial)) yield testedOf(first.evaluation(), false);
   }
   const extend = createSample(stated, position, options);

@@ -239,7 +239,7 @@ export function step(
     ...(bills.some((bill) => bill > 0) && { cost: estimateCost(bills).value }),
     runs,
     ...(duration === requestedDuration ? {} : { duration_s: duration / NS_PER_S }),
-    ...(evaluation.trial.scenario.timing?.isChosen && {
+    ...(evaluation.trial.scenario.plan?.isChosen && {
       period: periodOf({ ...evaluation.trial.scenario, duration }),
     }),
     ...(Object.keys(followUp).length > 0 && { followUp }),
@@ -280,7 +280,7 @@ function notesOf(goal: Goal, tried: readonly TestedValue[], describe: Describe):
 export function lengthNote(tried: readonly TestedValue[], describe: Describe): readonly string[] {
   const longest = tried.reduce<TestedValue | undefined>(
     (most, each) =>
-      !each.evaluation.trial.scenario.timing?.isChosen &&
+      !each.evaluation.trial.scenario.plan?.isChosen &&
       each.duration > (most?.duration ?? each.requestedDuration)
         ? each
         : most,

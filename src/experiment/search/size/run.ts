@@ -12,12 +12,12 @@ import { resizedBy } from '../../../scenario/resized.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { ifMistake, type ScenarioFile } from '../../../scenario/source.js';
-import { withTimes } from '../../../scenario/timing.js';
 import { SEEDS } from '../../evaluate/budget.js';
 import { seedsText } from '../../evaluate/until-ci.js';
 import { trafficOf } from '../../explain/traffic.js';
 import { theoryOf } from '../../predict/theory.js';
 import type { RunOptions } from '../../run/job.js';
+import { withTimes } from '../../run/other-times.js';
 import type { Runner } from '../../run/runs.js';
 import { isSameData } from '../../run/same-data.js';
 import { flagsText } from '../../run/seeds.js';
@@ -97,7 +97,7 @@ export async function runSizing(
 
   const { parameter, describe } = axis;
   const nameOf = (number: number) => `${parameter.path}=${describe(number).text}`;
-  const { end, ...valueRuns } = createValueRuns(file, base, nameOf, runner);
+  const { end, ...valueRuns } = createValueRuns(file, base, nameOf, runner, { isSearched: true });
   const estimated = await saturationWhenResized(parameter, base.scenario, base.models).catch(
     ifMistake(undefined),
   );
@@ -111,7 +111,9 @@ export async function runSizing(
     seeds,
     confidence,
     scenarioAt: (number) =>
-      searched(source.loadAgain([...fixed, ...axis.settingsAt(number)]).scenario, parameter.path),
+      withVariedFaultsPinned(source.loadAgain([...fixed, ...axis.settingsAt(number)]).scenario, [
+        parameter.path,
+      ]),
     ...valueRuns,
     saturationOf: (value) => estimated ?? saturationOf(parameter, value.evaluation.trial.scenario, value),
     loadsOf: (at) => theoryOf(at, base.models, []).loads,
@@ -158,11 +160,6 @@ export async function runSizing(
   };
   return { result, undecided, interrupted, tried, measured, chosen };
 }
-
-const searched = (scenario: Scenario, path: string): Scenario => ({
-  ...withVariedFaultsPinned(scenario, [path]),
-  ...(scenario.timing && { timing: { ...scenario.timing, isSearched: true } }),
-});
 
 /** Amounts of CPU and memory are set in round numbers, so a finer answer would be of no use. */
 const precisionOf = ({ parameter: { unit } }: Axis): number =>
@@ -270,7 +267,7 @@ async function identicalNeighbour(
   const scenario =
     stated.duration === duration
       ? stated
-      : withTimes(stated, { duration, ...(hasOpenTimes(stated) && { warmUp }) }, { open: [] });
+      : withTimes(stated, { duration, ...(hasOpenTimes(stated) && { warmUp }), open: [] });
   const value = { number, tried: tried.length };
   const { add, values } = collectFinished(({ summary }) => fingerprintOf(summary));
   const isSame = () => values.every((each, i) => each === own[i]);

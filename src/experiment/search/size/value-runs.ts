@@ -5,6 +5,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
 import type { Point } from '../../run/job.js';
 import type { Progress, Runner } from '../../run/runs.js';
+import type { Purpose } from '../../verdict/trials.js';
 import { type Collector, runProcedure, runVariant } from '../../verdict/variants.js';
 import { decide } from '../../verdict/verdict.js';
 import type { Decide } from './decide.js';
@@ -29,6 +30,7 @@ export function createValueRuns(
   loaded: LoadedScenario,
   nameOf: (number: number) => string,
   runner: Runner,
+  purpose: Purpose = {},
 ) {
   const whole = runner.progress({ label: file, runs: undefined });
   let done = 0;
@@ -42,12 +44,19 @@ export function createValueRuns(
       end() {},
     };
     const before = () => `${formatCount(tried, 'value')} tested, `;
-    const plan = { seeds, isPart: true, before, progress, collect: (warm: Point) => collect(warm.scenario) };
+    const plan = {
+      ...purpose,
+      seeds,
+      isPart: true,
+      before,
+      progress,
+      collect: (warm: Point) => collect(warm.scenario),
+    };
     return runVariant({ ...loaded, scenario, name: `${file}: ${nameOf(number)}` }, plan, runner);
   };
   const decideAt: Decide = (question, measured, number) =>
     runProcedure(
-      decide({ ...question, models: loaded.models }, measured),
+      decide({ ...question, ...purpose, models: loaded.models }, measured),
       { ...loaded, name: `${file}: ${nameOf(number)}` },
       runner,
     );

@@ -82,7 +82,7 @@ async function commonTimes({ file, size, point }: SweepPlan, runner: Runner): Pr
   }));
   const stated = points.map(({ scenario }) => scenario);
   if (!stated.every(hasOpenTimes)) return [];
-  const own = (await withChosenTimes(points, false, runner)).map(({ scenario }) => scenario);
+  const own = (await withChosenTimes(points, runner)).map(({ scenario }) => scenario);
   const equal = withEqualPeriods(stated, own);
   return equal.every(({ duration }, i) => duration <= GROWTH * own[i]!.duration) ? equal : own;
 }

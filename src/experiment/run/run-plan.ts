@@ -1,0 +1,73 @@
+/** What an experiment has decided about its runs. A run is a scenario, a plan and a seed. Plain data, in ns. */
+
+import type { Period } from '../../analysis/record/grid.js';
+import type { Duration, Instant } from '../../kernel/time.js';
+import type { ExpectationData } from '../../scenario/expectations/keyword.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { SampledPeriod } from '../../sim/world/observer.js';
+
+export interface RunPlan {
+  /** Set once a pilot run has chosen the duration. */
+  readonly isChosen?: true;
+  /** Set if the warm-up contains the file's own measured period, because this run continues it. */
+  readonly isLater?: true;
+  /** Set if the periods at these paths have been shortened to `period`, so that a run reaches their work. */
+  readonly shortened?: { readonly paths: readonly string[]; readonly period: Duration };
+  /** Set if daily traffic has been replaced by its rate at the peak. */
+  readonly isHeldAtPeak?: true;
+  /** The time from the first fault until the recovery. If it is set, bounds without a window apply to it. */
+  readonly outage?: Period;
+  /** Set if each run measures what its only fault does, for the table of failure modes. */
+  readonly hasImpact?: true;
+  /** Further borders for the cells of the record. */
+  readonly cuts?: readonly Instant[];
+  /** The runs that these runs continue; see `earlier.ts`. */
+  readonly earlier?: readonly EarlierRun[];
+  /**
+   * Set if runs stop as soon as they miss a bound by far, because only their verdict is needed. By far means this
+   * factor more bad operations than the bound allows, and at least this many.
+   */
+  readonly stopsIfHopeless?: { readonly factor: number; readonly misses: number };
+}
+
+export interface EarlierRun {
+  readonly seed: string;
+  readonly duration: Instant;
+  readonly endedAt: Instant;
+  /** Set if the run had passed the end of the new period. It is then read right after `endedAt`. */
+  readonly isPast: boolean;
+  /** The start of each cell that it has recorded. */
+  readonly borders: readonly Instant[];
+  /** The periods that it has traced, if it has spans. */
+  readonly sampled: readonly SampledPeriod[];
+  /** Its expectations, if they were others. They decide what the run records. */
+  readonly checks?: Record<'expect' | 'observe', readonly ExpectationData[]>;
+}
+
+/** A scenario with the plan of its runs. A scenario that was just parsed has none. Only {@link withPlan} sets it. */
+export interface PlannedScenario extends Scenario {
+  readonly plan?: RunPlan;
+}
+
+/** `undefined` removes a part. */
+export type PlanChanges = { readonly [Part in keyof RunPlan]?: RunPlan[Part] | undefined };
+
+/** Equal plans have the same keys in the same order, however they came about, so `isSameData` can compare them. */
+export function withPlan(scenario: PlannedScenario, changes: PlanChanges): PlannedScenario {
+  const parts = Object.entries({ ...scenario.plan, ...changes })
+    .filter(([, value]) => value !== undefined)
+    .sort(([a], [b]) => (a < b ? -1 : 1));
+  return parts.length === 0
+    ? withoutPlan(scenario)
+    : { ...withoutPlan(scenario), plan: Object.fromEntries(parts) };
+}
+
+/** A scenario that has no plan keeps its identity, and with it all that is cached for it. */
+export function withoutPlan(planned: PlannedScenario): Scenario {
+  if (planned.plan === undefined) return planned;
+  const { plan, ...scenario } = planned;
+  return scenario;
+}
+
+export const earlierRun = ({ plan }: PlannedScenario, seed?: string): EarlierRun | undefined =>
+  plan?.earlier?.find((each) => each.seed === seed);
