@@ -6,9 +6,9 @@
  * The flag makes V8 optimise at the same points in every process. The command prints one line of JSON for each file.
  */
 import { GCProfiler, getHeapStatistics } from 'node:v8';
-import { goodputOf, totalOf } from '../src/experiment/evaluate/goodput.js';
 import { simulate } from '../src/experiment/run/simulate.js';
 import { metricsOfRun } from '../src/experiment/run/summary.js';
+import { goodputOf, totalOf } from '../src/experiment/verdict/statistics/goodput.js';
 import { settingsOf } from '../src/host/cli/settings.js';
 import { loadScenario } from '../src/host/files/scenario-file.js';
 import { sumOf } from '../src/kernel/collect.js';

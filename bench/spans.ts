@@ -8,9 +8,9 @@
 
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { simulateAndFollow } from '../src/experiment/run/follow.js';
 import { sampledPeriods } from '../src/experiment/run/grid.js';
 import { simulate } from '../src/experiment/run/simulate.js';
+import { simulateAndFollow } from '../src/experiment/run/span-tracing.js';
 import { loadScenario } from '../src/host/files/scenario-file.js';
 import { type Follow, Spans } from '../src/sim/spans/index.js';
 import { median, usedMs } from './measure.js';

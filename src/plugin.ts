@@ -24,9 +24,9 @@ export type { ExpectationResult, MetricResult, ReportData, Row } from './analysi
 export type { SweepPoint, SweepResult } from './analysis/results/sweep.js';
 export type { FaultRecord, MeasureRecord, RunRecord, SeriesPoint } from './analysis/run-record.js';
 export type { Warning } from './analysis/warnings.js';
-export { afterName } from './experiment/evaluate/statistics/measures.js';
 export { changeOf } from './experiment/run/constant-load.js';
-export { queuesBefore } from './experiment/run/hazards/messages.js';
+export { queuesBefore } from './experiment/verdict/hazards/messages.js';
+export { afterName } from './experiment/verdict/statistics/measures.js';
 export { cached } from './kernel/cached.js';
 export { oneOf as pickOne } from './kernel/choose.js';
 export { greatest, put, sumOf } from './kernel/collect.js';

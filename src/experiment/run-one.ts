@@ -17,14 +17,14 @@ import { phasesOf } from './explain/phases.js';
 import { type CaseOutcome, runCase } from './hunt/case.js';
 import { generateScenario } from './hunt/generate.js';
 import { disturbanceOf } from './run/disturbance.js';
-import { simulateAndFollow, systemOf, withSpans } from './run/follow.js';
 import { impactOf, restoredAt } from './run/impact.js';
-import { isSystem } from './run/is-system.js';
 import type { FinishedRun, PilotRun, Point, RunOptions } from './run/job.js';
 import { simulateOrContinue } from './run/open-runs.js';
 import { outageOf } from './run/outage.js';
 import type { PlannedScenario } from './run/run-plan.js';
+import { simulateAndFollow, systemOf, withSpans } from './run/span-tracing.js';
 import { type RunSummary, summarise } from './run/summary.js';
+import { isSystem } from './run/traced-scenarios.js';
 import { needsPilots, pilot } from './run/warm-up.js';
 import type { Procedure } from './verdict/trials.js';
 

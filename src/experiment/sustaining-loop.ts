@@ -6,7 +6,6 @@ import type { LoadedScenario, ScenarioFile } from '../scenario/source.js';
 import { examine } from './collapse/examine.js';
 import { type Trial, withTrial } from './collapse/trial.js';
 import { allTrialsOf, shortestSizeOf } from './collapse/triggers.js';
-import { SEEDS } from './evaluate/budget.js';
 import { withAdvice } from './explain/interventions/advise.js';
 import { createBench } from './explain/interventions/bench.js';
 import { breaksLoop } from './explain/interventions/candidate.js';
@@ -14,6 +13,7 @@ import { withoutPlan } from './run/run-plan.js';
 import { seedsOf } from './run/simulate.js';
 import { runScenario } from './run-scenario.js';
 import type { Laboratory } from './search/limit/laboratory.js';
+import { SEEDS } from './verdict/constants.js';
 
 /** A longer timeout must not pass merely because the trigger no longer outlasts it. */
 function outlasting(trial: Trial, { scenario }: Pick<LoadedScenario, 'scenario'>): Trial {

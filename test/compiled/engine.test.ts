@@ -2,10 +2,11 @@
 
 import { expect, test } from 'vitest';
 import { builtinFamilies } from '../../models/index.js';
-import { CEILING, ceilingOf } from '../../src/experiment/evaluate/budget.js';
 import { withClockListener } from '../../src/experiment/run/simulate/clock-listener.js';
 import { engineOf, soleRefusalOf } from '../../src/experiment/run/simulate/engine.js';
 import { simulate } from '../../src/experiment/run/simulate.js';
+import { ceilingOf } from '../../src/experiment/verdict/budget.js';
+import { CEILING } from '../../src/experiment/verdict/constants.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { parsed } from '../support/evaluated.js';
 import { models } from '../support/small-scenario.js';

@@ -1,7 +1,7 @@
 /** Both engines agree where the compiled tier keeps a cell, holds observations back, or bypasses the call engine. */
 
 import { expect, test } from 'vitest';
-import { simulateAndFollow } from '../../src/experiment/run/follow.js';
+import { simulateAndFollow } from '../../src/experiment/run/span-tracing.js';
 import { models } from '../support/small-scenario.js';
 import { compareEngines, differenceAfterReadings } from './difference.js';
 import { assertShortcutsAgree } from './property.js';

@@ -38,19 +38,12 @@ const MAY_IMPORT = {
 };
 
 /** The folders of `src/experiment`. Each may import only from those before it, and none from the loose files. */
-const EXPERIMENT = [
-  'run',
-  'evaluate',
-  'collapse',
-  'episodes',
-  'predict',
-  'verdict',
-  'explain',
-  'search',
-  'hunt',
-].map((name) => `src/experiment/${name}`);
+const EXPERIMENT = ['run', 'predict', 'verdict', 'collapse', 'episodes', 'explain', 'search', 'hunt'].map(
+  (name) => `src/experiment/${name}`,
+);
 
 const OURS = '^(src|models|reports)/';
+const PROCEDURES = '^src/experiment/verdict/((times|probes)/|(trials|sample|verdict|variants).ts)';
 const forbid = (name: string, from: Paths, to: Paths) => ({ name, from, to });
 const within = (folders: readonly string[]) => folders.map((folder) => `^${folder}(/|$)`);
 const MODEL_API = ['src/model/index.ts', 'models/(kit|clocks)', 'models/[^/]+/api.ts', 'models/$1'];
@@ -75,12 +68,14 @@ const RULES = [
   // A verdict knows no kind of system.
   forbid(
     'verdicts',
-    { path: '^src/experiment/(evaluate|verdict)/' },
+    { path: '^src/experiment/verdict/', pathNot: ['/hazards/'] },
     {
-      path: '^src/(model|sim|experiment/run/hazards)/',
-      pathNot: within(['src/sim/(faults|workload)', 'src/experiment/run/hazards/index.ts']),
+      path: '^src/(model|sim|experiment/verdict/hazards)/',
+      pathNot: within(['src/sim/(faults|workload)', 'src/experiment/verdict/hazards/index.ts']),
     },
   ),
+  // What evaluates the given runs knows nothing of the procedures that ask for others.
+  forbid('evaluation', { path: '^src/experiment/verdict/', pathNot: [PROCEDURES] }, { path: PROCEDURES }),
   // Built-in families use the same APIs as those of users.
   forbid(
     'models',
@@ -158,8 +153,9 @@ test.each([
   ['src/kernel', 'src/kernel/x.ts', "import '../sim/world/world.js';"],
   ['src/kernel', 'src/kernel/x.ts', "import type { World } from '../sim/world/world.js';"],
   ['src/kernel', 'src/kernel/x.ts', "type World = import('../sim/world/world.js').World;"],
-  ['verdicts', 'src/experiment/verdict/x.ts', "import '../run/hazards/memory.js';"],
-  ['verdicts', 'src/experiment/evaluate/x.ts', "import '../../model/extensions.js';"],
+  ['verdicts', 'src/experiment/verdict/x.ts', "import './hazards/memory.js';"],
+  ['verdicts', 'src/experiment/verdict/x.ts', "import '../../model/extensions.js';"],
+  ['evaluation', 'src/experiment/verdict/bounds/x.ts', "import '../trials.js';"],
   ['models', 'models/caching/x.ts', "export * from '../traffic/family.js';"],
 ])('the rule %s rejects %s with %s', (rule, file, text) => {
   expect(violationsOf(new Map([[file, importsOf(file, text)]])).join()).toContain(`${rule}: ${file}`);

@@ -22,7 +22,7 @@ const isPure = (path: string) =>
   isCode(path) && !/^(src\/host\/(?!traces|curves)|reports\/pages\/)/.test(path);
 /** These files may use `await`. They process outcomes in seed order (`experiment/run/runs.ts`), so results stay deterministic. */
 const WAITING =
-  /^src\/(experiment\/(experiment|local-runner|run-scenario|sustaining-loop|collapse\/(splitting|excursions)|run\/(runs|memo)|evaluate\/boundary|verdict\/variants|explain\/(cause(\/search)?|interventions\/.+|uncertainty\/(effects|ends))|search\/.+|hunt\/(run|plan|remedies(\/.+)?))|scenario\/source)\.ts$/;
+  /^src\/(experiment\/(experiment|local-runner|run-scenario|sustaining-loop|collapse\/(splitting|excursions)|run\/(runs|memo)|verdict\/variants|explain\/(boundary-search|cause(\/search)?|interventions\/.+|uncertainty\/(effects|ends))|search\/.+|hunt\/(run|plan|remedies(\/.+)?))|scenario\/source)\.ts$/;
 const isMath = (path: string) => /^src\/kernel\/math(\.ts|\/)/.test(path);
 
 /** The code without its comments, so that comments may mention what code must not use. */
@@ -101,6 +101,13 @@ const CONVENTIONS: readonly Convention[] = [
     applies: isCode,
     violation: forbids(/^\s*(let|const) \[\w+(, \w+)+\] = \[(?!.*\.\.\.)[^[\]\n]*\];$/m),
     bad: { path: 'src/sim/world/x.ts', text: 'let [a, b, c] = [x, 0, false];' },
+  },
+  {
+    name: 'the thresholds of a verdict are in its table',
+    applies: (path) => path.startsWith('src/experiment/verdict/') && !path.endsWith('/constants.ts'),
+    // Conversions of units, the size of a round and a span of zero decide nothing.
+    violation: forbids(/^(export )?const (?!NS_PER_|GROWING_MAX|ANY_SPAN)[A-Z_]+(: \w+)? = (\{ \w+: )?\d.*/m),
+    bad: { path: 'src/experiment/verdict/x.ts', text: 'const MARGIN = 1.2;' },
   },
   {
     name: 'every source file starts with a comment',

@@ -3,9 +3,9 @@
  * Only campaigns make these runs. `experiment/stopping.slow.test.ts` has a small case.
  */
 import { describe, expect, test } from 'vitest';
-import { createEvaluator } from '../../src/experiment/evaluate/evaluator.js';
 import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { runOne } from '../../src/experiment/run-one.js';
+import { createEvaluator } from '../../src/experiment/verdict/evaluator.js';
 import { SECOND } from '../../src/kernel/time.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { isPermanent } from '../../src/sim/faults/index.js';

@@ -1,8 +1,8 @@
 /** The evidence for a bound of exactly 0 or 100 % on a share. */
 
 import { expect, test } from 'vitest';
-import { createEvaluator, type EvaluatorOptions } from '../../src/experiment/evaluate/evaluator.js';
 import { runOne } from '../../src/experiment/run-one.js';
+import { createEvaluator, type EvaluatorOptions } from '../../src/experiment/verdict/evaluator.js';
 import { parsed } from '../support/evaluated.js';
 import { models } from '../support/small-scenario.js';
 

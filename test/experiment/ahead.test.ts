@@ -1,10 +1,10 @@
 /** Seeds that start before they are asked for. */
 import { expect, test } from 'vitest';
 import { createLocalRunner } from '../../src/experiment/local-runner.js';
-import { runAhead } from '../../src/experiment/run/ahead.js';
-import { continuing } from '../../src/experiment/run/earlier.js';
+import { continuing } from '../../src/experiment/run/earlier-runs.js';
 import { withTimes } from '../../src/experiment/run/other-times.js';
 import type { Runner } from '../../src/experiment/run/runs.js';
+import { runAhead } from '../../src/experiment/run/seeds-in-advance.js';
 import { Run, simulate } from '../../src/experiment/run/simulate.js';
 import { NO_MODEL_FILES } from '../../src/scenario/source.js';
 import { models, scenarioOf } from '../support/small-scenario.js';

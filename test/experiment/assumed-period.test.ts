@@ -1,10 +1,10 @@
 /** The effects of unstated values refer to the period that a result reports. */
 import { expect, test } from 'vitest';
-import { assumedIn } from '../../src/experiment/evaluate/assumed.js';
-import { withEarlier } from '../../src/experiment/run/earlier.js';
+import { assumedIn } from '../../src/experiment/explain/assumed-values.js';
+import { withEarlier } from '../../src/experiment/run/earlier-runs.js';
 import { earlierRun } from '../../src/experiment/run/run-plan.js';
 import { runOne, runProcedureHere } from '../../src/experiment/run-one.js';
-import { chooseTimes } from '../../src/experiment/verdict/horizon.js';
+import { chooseTimes } from '../../src/experiment/verdict/times/horizon.js';
 import { SECOND } from '../../src/kernel/time.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { sourceOfText } from '../support/advice.js';

@@ -1,7 +1,7 @@
 /** The outage of one class of keys is reported although the other keys keep succeeding. */
 import { expect, test } from 'vitest';
-import { outageRows } from '../../src/experiment/evaluate/statistics/outages.js';
 import { runOne } from '../../src/experiment/run-one.js';
+import { outageRows } from '../../src/experiment/verdict/statistics/outages.js';
 import { evaluated } from '../support/evaluated.js';
 import { models } from '../support/small-scenario.js';
 

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import type { RunRecord } from '../../src/analysis/run-record.js';
-import { continuing, withEarlier } from '../../src/experiment/run/earlier.js';
+import { continuing, withEarlier } from '../../src/experiment/run/earlier-runs.js';
 import { withTimes } from '../../src/experiment/run/other-times.js';
 import { preparedAt } from '../../src/experiment/run/simulate/preparation.js';
 import { Run, simulate } from '../../src/experiment/run/simulate.js';

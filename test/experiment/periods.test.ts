@@ -6,12 +6,12 @@ import { operationsIn, stationsIn } from '../../src/analysis/metrics/of-record.j
 import { createGrid } from '../../src/analysis/record/grid.js';
 import { SeriesRecorder } from '../../src/analysis/record/recorder.js';
 import type { TimeSeries } from '../../src/analysis/record/time-series.js';
-import { withEarlier } from '../../src/experiment/run/earlier.js';
+import { withEarlier } from '../../src/experiment/run/earlier-runs.js';
 import { withPlan } from '../../src/experiment/run/run-plan.js';
 import { Run, simulate } from '../../src/experiment/run/simulate.js';
 import { withWarmUp } from '../../src/experiment/run/warm-up.js';
 import { runOne, runProcedureHere } from '../../src/experiment/run-one.js';
-import { chooseTimes } from '../../src/experiment/verdict/horizon.js';
+import { chooseTimes } from '../../src/experiment/verdict/times/horizon.js';
 import { SECOND } from '../../src/kernel/time.js';
 import type { AnyModel } from '../../src/model/model.js';
 import { decided } from '../support/decided.js';

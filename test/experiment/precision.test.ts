@@ -1,9 +1,10 @@
 /** The stopping rule for the precision of means, which depends only on the order of seeds. */
 
 import { expect, test } from 'vitest';
-import { RUNS_MIN, trackPrecision } from '../../src/experiment/evaluate/precision.js';
 import { summarise } from '../../src/experiment/run/summary.js';
 import { runOne } from '../../src/experiment/run-one.js';
+import { LONGER_RUNS } from '../../src/experiment/verdict/constants.js';
+import { trackPrecision } from '../../src/experiment/verdict/precision.js';
 import { models, parsed, queueText } from './queues.js';
 import { clientGroup, content, many, record, scenario } from './runs.js';
 
@@ -23,9 +24,9 @@ const runOf = (of: typeof one, took: number) =>
 
 test('a few runs are never enough, even if they all agree', () => {
   const tracker = trackPrecision(one, 0.01);
-  for (let runs = 1; runs <= RUNS_MIN; runs++) {
+  for (let runs = 1; runs <= LONGER_RUNS; runs++) {
     tracker.add(runOf(one, 5));
-    expect(tracker.met).toBe(runs === RUNS_MIN);
+    expect(tracker.met).toBe(runs === LONGER_RUNS);
   }
   expect(tracker.statistics).toEqual([{ what: 'mean latency of app', relative: 0 }]);
 });

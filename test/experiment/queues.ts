@@ -1,12 +1,12 @@
 /** Scenario texts with one station, for tests that compare simulations with theory. */
 import { builtinModels } from '../../models/index.js';
 import type { ReportData, Result, Row } from '../../src/analysis/results/result.js';
-import { CURVE_QUANTILES } from '../../src/experiment/evaluate/statistics/statistics.js';
 import { createExperiment } from '../../src/experiment/experiment.js';
 import { createAggregate } from '../../src/experiment/explain/aggregate.js';
 import { theoryOf } from '../../src/experiment/predict/theory.js';
 import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { runOne } from '../../src/experiment/run-one.js';
+import { CURVE_QUANTILES } from '../../src/experiment/verdict/statistics/statistics.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 

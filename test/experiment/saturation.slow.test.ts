@@ -1,8 +1,8 @@
 /** A load of exactly 100 % is recognised by calculation, and a stable queue that is still filling is not mistaken for it. */
 import { expect, test, vi } from 'vitest';
-import { trackSteadiness } from '../../src/experiment/evaluate/steadiness.js';
 import { theoryOf } from '../../src/experiment/predict/theory.js';
 import { runOne } from '../../src/experiment/run-one.js';
+import { trackSteadiness } from '../../src/experiment/verdict/steadiness.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { models, parsed, queueText } from './queues.js';
 

@@ -1,7 +1,7 @@
 /** Scheduled work: its cost, the verdicts that depend on its periods, its backlog, and failures that no client sees. */
 import { describe, expect, test } from 'vitest';
-import { lostWorkOf } from '../../src/experiment/run/hazards/lost-work.js';
 import { simulate } from '../../src/experiment/run/simulate.js';
+import { lostWorkOf } from '../../src/experiment/verdict/hazards/lost-work.js';
 import { decided } from '../support/decided.js';
 import { warningKinds } from '../support/findings.js';
 import { models, parsed } from './queues.js';

@@ -1,10 +1,10 @@
 /** Reports on runs that are too short, queues that grow, and scenarios that change by design. */
 import { describe, expect, test } from 'vitest';
 import type { GrowingBacklog } from '../../src/analysis/results/steadiness.js';
-import { ANY_LENGTH, trackSteadiness } from '../../src/experiment/evaluate/steadiness.js';
 import { theoryOf } from '../../src/experiment/predict/theory.js';
 import { changeOf } from '../../src/experiment/run/constant-load.js';
 import { runOne } from '../../src/experiment/run-one.js';
+import { ANY_LENGTH, trackSteadiness } from '../../src/experiment/verdict/steadiness.js';
 import { models, parsed, type QueueText, queueText, resultOf, rowIn } from './queues.js';
 
 const SHORT = { duration: '10s', warmUp: '0s' };

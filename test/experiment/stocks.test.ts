@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { windowStep } from '../../src/analysis/metrics/windows.js';
 import type { Stock } from '../../src/analysis/record/stocks.js';
-import { trackStocks } from '../../src/experiment/evaluate/stocks.js';
 import { runOne } from '../../src/experiment/run-one.js';
+import { trackStocks } from '../../src/experiment/verdict/steadiness/stocks.js';
 import { stream, times } from '../analysis/stats/experiments.js';
 import { levels } from '../analysis/stats/queue-levels.js';
 import { S } from '../support/scenario.js';

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Result } from '../../src/analysis/results/result.js';
 import type { SizingResult, SweepResult } from '../../src/analysis/results/sweep.js';
-import { SEEDS } from '../../src/experiment/evaluate/budget.js';
+import { SEEDS } from '../../src/experiment/verdict/constants.js';
 import { designs } from '../support/designs.js';
 
 const { runCommand } = designs();

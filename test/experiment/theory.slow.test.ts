@@ -4,8 +4,8 @@
  */
 import { describe, expect, test } from 'vitest';
 import type { Row } from '../../src/analysis/results/result.js';
-import { ROW_QUANTILES } from '../../src/experiment/evaluate/statistics/statistics.js';
 import { theoryOf } from '../../src/experiment/predict/theory.js';
+import { ROW_QUANTILES } from '../../src/experiment/verdict/statistics/statistics.js';
 import { models, parsed, type QueueText, queueText, results, rowIn } from './queues.js';
 
 const RUNS = 10;

@@ -1,7 +1,7 @@
 /** Bounds on the times of messages do not pass on work that was killed, never started, stalled or observed too briefly. */
 import { describe, expect, test } from 'vitest';
 import { answerOf } from '../../reports/pages/run-answer.js';
-import { lostWorkOf } from '../../src/experiment/run/hazards/lost-work.js';
+import { lostWorkOf } from '../../src/experiment/verdict/hazards/lost-work.js';
 import { evaluated } from '../support/evaluated.js';
 import type { Settings } from '../support/small-scenario.js';
 import { resultOf } from './result-of.js';

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { disturbanceOf } from '../../src/experiment/run/disturbance.js';
-import { earlierOf, withEarlier } from '../../src/experiment/run/earlier.js';
+import { earlierOf, withEarlier } from '../../src/experiment/run/earlier-runs.js';
 import type { Point } from '../../src/experiment/run/job.js';
 import { MEMO_BYTES_MAX, MEMO_RUNS_MAX } from '../../src/experiment/run/memo.js';
 import type { Job, Outcome, Runner } from '../../src/experiment/run/runs.js';

@@ -1,6 +1,6 @@
 /** Importing Foretell's own traces recovers the scenario, and fits keep the mean and the tail of a sample. */
 import { expect, test } from 'vitest';
-import { simulateAndFollow } from '../../src/experiment/run/follow.js';
+import { simulateAndFollow } from '../../src/experiment/run/span-tracing.js';
 import { fitDistribution } from '../../src/import/fit.js';
 import { lawOf, parseDistribution } from '../../src/language/distributions/index.js';
 import { NOTHING_OUTSIDE } from '../../src/language/outside.js';

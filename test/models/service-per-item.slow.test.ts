@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { resourcesIn } from '../../src/analysis/metrics/resource.js';
-import { fillOf } from '../../src/experiment/run/batch-fed.js';
+import { fillOf } from '../../src/experiment/run/batch-resources.js';
 import { evaluated } from '../support/evaluated.js';
 
 /** The utilisation of the busiest node with 50 bulk calls per second, each of 10 items. */

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { builtinModels } from '../../models/index.js';
-import { simulateAndFollow } from '../../src/experiment/run/follow.js';
+import { simulateAndFollow } from '../../src/experiment/run/span-tracing.js';
 import { evaluated, parsed } from '../support/evaluated.js';
 import { S } from '../support/scenario.js';
 import { models } from '../support/small-scenario.js';

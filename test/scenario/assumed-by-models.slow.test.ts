@@ -1,7 +1,7 @@
 /** The timers and limits of the models are listed as assumed exactly when they are unstated and act. */
 import { describe, expect, test } from 'vitest';
 import { statsOf } from '../../src/analysis/metrics/metrics.js';
-import { assumedIn } from '../../src/experiment/evaluate/assumed.js';
+import { assumedIn } from '../../src/experiment/explain/assumed-values.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { parsed } from '../support/evaluated.js';
 import { models, type Settings } from '../support/small-scenario.js';

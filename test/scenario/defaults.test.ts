@@ -1,7 +1,7 @@
 /** The values that a file leaves out: their defaults, and the list of those that acted. */
 import { describe, expect, test } from 'vitest';
 import { builtinFamilies as families } from '../../models/index.js';
-import { assumedIn } from '../../src/experiment/evaluate/assumed.js';
+import { assumedIn } from '../../src/experiment/explain/assumed-values.js';
 import { simulate } from '../../src/experiment/run/simulate.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { withCommonTimeouts, withHuntDefaults } from '../../src/scenario/defaults/apply.js';

@@ -1,10 +1,10 @@
 /** The final verdict of a scenario, as the commands give it, without a report. */
 
-import { SEEDS } from '../../src/experiment/evaluate/budget.js';
 import type { FinishedRun } from '../../src/experiment/run/job.js';
 import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { runOne, runProcedureWith } from '../../src/experiment/run-one.js';
-import { chooseTimes } from '../../src/experiment/verdict/horizon.js';
+import { SEEDS } from '../../src/experiment/verdict/constants.js';
+import { chooseTimes } from '../../src/experiment/verdict/times/horizon.js';
 import { trialOf } from '../../src/experiment/verdict/trials.js';
 import { type Decision, decide } from '../../src/experiment/verdict/verdict.js';
 import type { Scenario } from '../../src/scenario/scenario.js';

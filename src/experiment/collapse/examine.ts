@@ -11,10 +11,11 @@ import { roundedUp } from '../../kernel/samples.js';
 import { listed } from '../../kernel/text.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { goodputOf, totalOf } from '../evaluate/goodput.js';
 import { loadOf } from '../run/load.js';
+import { slowestTimerOf } from '../run/slowest-timer.js';
+import { goodputOf, totalOf } from '../verdict/statistics/goodput.js';
 import { periodOf, type Trial, withTrial } from './trial.js';
-import { type Design, isResized, maximaOf, slowestTimerOf } from './triggers.js';
+import { type Design, isResized, maximaOf } from './triggers.js';
 
 /** What the examination needs from a run. */
 export interface TrialRun extends Observed {

@@ -4,17 +4,13 @@ import type { Trigger } from '../../analysis/results/stability.js';
 import { sumOf } from '../../kernel/collect.js';
 import { roundedDown, roundedUp } from '../../kernel/samples.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
-import { mean } from '../../language/distributions/index.js';
 import { defaultRules } from '../../model/defaults.js';
-import type { ParamSpec } from '../../model/params.js';
-import type { Policy } from '../../model/policy.js';
 import { pullersOf, reachedFrom } from '../../scenario/called-groups.js';
-import { resizedBy, resizerOf } from '../../scenario/resized.js';
+import { resizedBy } from '../../scenario/resized.js';
 import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
 import type { LoadedScenario } from '../../scenario/source.js';
-import { POLICY_DEFAULTS } from '../../sim/calls/defaults.js';
-import { longestOf } from '../../sim/calls/longest.js';
 import { isActive, loadOf } from '../run/load.js';
+import { policiesIn, startOf, TIMER_MAX } from '../run/slowest-timer.js';
 import type { Trial } from './trial.js';
 
 /** A scenario, with the rate of its client operations per second. */
@@ -118,36 +114,6 @@ export function allTrialsOf(design: Design): readonly Trial[] {
   return peaks.flatMap((loadAt) => trials.map((trial) => ({ ...trial, loadAt })));
 }
 
-const startOf = ({ lifecycle }: NodeGroup): Duration =>
-  lifecycle ? mean(lifecycle.start) + mean(lifecycle.ready) + lifecycle.warmUp + lifecycle.discovery : 0;
-
-/** The longest back-off of a container that keeps crashing. Longer timers are too slow to count as a recovery. */
-const TIMER_MAX = 5 * MINUTE;
-
-/** The longest time after which some mechanism may still end an outage, such as an open breaker or an autoscaler. */
-export function slowestTimerOf({ scenario, models }: Omit<Design, 'rate'>): Duration {
-  const { nodes } = scenario;
-  const ofParams = nodes.flatMap(({ model, params }) =>
-    Object.entries<ParamSpec>(models.get(model)!.params).flatMap(([name, { kind }]) =>
-      kind === 'duration' && typeof params[name] === 'number' ? params[name] : [],
-    ),
-  );
-  const ofPolicies = policiesIn(scenario).flatMap((policy) => [
-    longestOf(policy),
-    policy.breaker.kind === 'none' ? 0 : policy.breaker.open,
-  ]);
-  const ofNodes = nodes.map((group) => {
-    const provision = sumOf(nodes, ({ name, lifecycle }) =>
-      lifecycle && (name === group.name || name === group.lifecycle?.machines)
-        ? mean(lifecycle.provision)
-        : 0,
-    );
-    if (resizerOf(group.name, nodes, models)) return Math.min(TIMER_MAX, MINUTE + provision + startOf(group));
-    return group.runtime?.memory === undefined ? Math.min(TIMER_MAX, startOf(group)) : TIMER_MAX;
-  });
-  return Math.max(0, ...[...ofParams, ...ofPolicies, ...ofNodes].filter((time) => time <= TIMER_MAX));
-}
-
 /** The largest size of each group that an autoscaler resizes. */
 export const maximaOf = ({ scenario, models }: Omit<Design, 'rate'>): ReadonlyMap<string, number> =>
   new Map(
@@ -158,8 +124,3 @@ export const maximaOf = ({ scenario, models }: Omit<Design, 'rate'>): ReadonlyMa
   );
 
 export const isResized = (design: Omit<Design, 'rate'>): boolean => maximaOf(design).size > 0;
-
-const policiesIn = ({ nodes, clients }: Scenario): readonly Policy[] => [
-  ...clients,
-  ...nodes.flatMap(({ calls }) => Object.values(calls).map((own) => ({ ...POLICY_DEFAULTS, ...own }))),
-];

@@ -16,11 +16,12 @@ import { DURATION_MAX } from '../../scenario/timing.js';
 import type { Fault } from '../../sim/faults/index.js';
 import { isInstant, occurrencesOf } from '../../sim/faults/index.js';
 import type { World } from '../../sim/world/world.js';
-import { slowestTimerOf } from '../collapse/triggers.js';
-import { ALLOWANCE, ceilingOf, workOf } from '../evaluate/budget.js';
-import { earlierOf, withEarlier } from '../run/earlier.js';
+import { earlierOf, withEarlier } from '../run/earlier-runs.js';
 import { withTimes } from '../run/other-times.js';
 import { type Models, Run, type SimulateOptions, withFallback } from '../run/simulate.js';
+import { slowestTimerOf } from '../run/slowest-timer.js';
+import { ceilingOf, workOf } from '../verdict/budget.js';
+import { ALLOWANCE } from '../verdict/constants.js';
 import { badIn, type Stage, stageOf } from './stage.js';
 
 /** A design at one load, and its state without failures. Lists of numbers have one for each indicator. */

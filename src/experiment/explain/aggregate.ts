@@ -28,33 +28,33 @@ import { SECOND } from '../../kernel/time.js';
 import { type Expectation, isMetric, withoutWindow } from '../../scenario/expectations/index.js';
 import type { Dataset, Scenario } from '../../scenario/scenario.js';
 import { isSampled } from '../../sim/world/part-measures.js';
-import { assumedIn } from '../evaluate/assumed.js';
-import { errorBudgetsOf } from '../evaluate/error-budget.js';
-import { createEvaluator, type EvaluatorOptions, type KeptRun } from '../evaluate/evaluator.js';
-import { outcomeOfPeriod, type RunFacts } from '../evaluate/reasons.js';
-import { costRows } from '../evaluate/statistics/costs.js';
-import { extensionOf } from '../evaluate/statistics/extension.js';
-import { failureRows } from '../evaluate/statistics/failures.js';
-import { maximumRows, measureRows, tableRows } from '../evaluate/statistics/measures.js';
-import { outageRows } from '../evaluate/statistics/outages.js';
-import { peakRows } from '../evaluate/statistics/peaks.js';
+import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
+import type { LostRun } from '../run/job.js';
+import { evaluationsOf } from '../run/outage.js';
+import type { PlannedScenario } from '../run/run-plan.js';
+import type { RunSummary } from '../run/summary.js';
+import { errorBudgetsOf } from '../verdict/bounds/error-budget.js';
+import { createEvaluator, type EvaluatorOptions, type KeptRun } from '../verdict/evaluator.js';
+import { podFieldsOf, podRows } from '../verdict/hazards/memory.js';
+import { outcomeOfPeriod, type RunFacts } from '../verdict/reasons.js';
+import { costRows } from '../verdict/statistics/costs.js';
+import { extensionOf } from '../verdict/statistics/extension.js';
+import { failureRows } from '../verdict/statistics/failures.js';
+import { maximumRows, measureRows, tableRows } from '../verdict/statistics/measures.js';
+import { outageRows } from '../verdict/statistics/outages.js';
+import { peakRows } from '../verdict/statistics/peaks.js';
 import {
   boundedRows,
   countsOf,
   type RunMetrics,
   rowsOf,
   withSequentialInterval,
-} from '../evaluate/statistics/rows.js';
-import { createShares, isSteady } from '../evaluate/statistics/shares.js';
-import { estimate, type Metric, metricsOf, readMetrics } from '../evaluate/statistics/statistics.js';
-import { createTails } from '../evaluate/statistics/tails.js';
-import { steadinessResultOf } from '../evaluate/steadiness/result.js';
-import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
-import { podFieldsOf, podRows } from '../run/hazards/memory.js';
-import type { LostRun } from '../run/job.js';
-import { evaluationsOf } from '../run/outage.js';
-import type { PlannedScenario } from '../run/run-plan.js';
-import type { RunSummary } from '../run/summary.js';
+} from '../verdict/statistics/rows.js';
+import { createShares, isSteady } from '../verdict/statistics/shares.js';
+import { estimate, type Metric, metricsOf, readMetrics } from '../verdict/statistics/statistics.js';
+import { createTails } from '../verdict/statistics/tails.js';
+import { steadinessResultOf } from '../verdict/steadiness/result.js';
+import { assumedIn } from './assumed-values.js';
 import { chartsOf, throughputOverTime } from './charts.js';
 import { trackSizes } from './group-sizes.js';
 import { meterRows } from './meter-rows.js';

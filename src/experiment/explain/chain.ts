@@ -18,10 +18,10 @@ import { byProcesses, type Nodes, processesOn } from '../run/node-names.js';
 import { type Models, type SimulateOptions, simulate } from '../run/simulate.js';
 import { summarise } from '../run/summary.js';
 import { type Action, described, type Entry, type Scope } from './chain/entry.js';
-import { loggedAction, loggedEntries } from './chain/logged.js';
 import { type Line, ModelLog } from './chain/model-log.js';
 import { modelActions, modelEntries } from './chain/model-steps.js';
 import { differencesOf, neighboursOf } from './chain/passing-run.js';
+import { loggedAction, loggedEntries } from './chain/program-entries.js';
 
 /** The maximum number of steps that are kept. Older steps are dropped. */
 const JOURNAL_MAX = 100_000;

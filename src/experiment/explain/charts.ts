@@ -7,8 +7,8 @@ import type { BoundSubject } from '../../analysis/results/bound-subject.js';
 import type { ReportData } from '../../analysis/results/result.js';
 import type { SweepPoint } from '../../analysis/results/sweep.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { type Estimate, nameOfStation } from '../evaluate/statistics/statistics.js';
 import type { ScenarioTheory } from '../predict/theory.js';
+import { type Estimate, nameOfStation } from '../verdict/statistics/statistics.js';
 
 type Charts = Pick<ReportData, 'latencyPercentiles' | 'bounds'>;
 

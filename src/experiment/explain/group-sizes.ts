@@ -10,7 +10,7 @@ import { modelsOf } from '../../scenario/family.js';
 import { resizerOf } from '../../scenario/resized.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { RunSummary } from '../run/summary.js';
-import { courseOf, loadOf } from './group-sizes/course.js';
+import { courseOf, loadOf } from './group-sizes/service-levels.js';
 
 export interface SizeTracker {
   add(run: Pick<RunSummary, 'deployments' | 'metrics' | 'faults'>): void;

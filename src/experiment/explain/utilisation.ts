@@ -15,7 +15,7 @@ import { mean } from '../../analysis/stats/interval.js';
 import { greatest, sumOf } from '../../kernel/collect.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { SLOTS } from '../../sim/world/listener.js';
-import { fillOf } from '../run/batch-fed.js';
+import { fillOf } from '../run/batch-resources.js';
 import { changeOf, type Period } from '../run/constant-load.js';
 import { isExempt, relevantResources } from '../run/key-classes.js';
 

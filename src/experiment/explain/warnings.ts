@@ -2,14 +2,14 @@
 
 import type { Warning } from '../../analysis/warnings.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { Evaluator } from '../evaluate/evaluator.js';
-import { seedsFor } from '../evaluate/stopping.js';
-import { placementChoices } from '../run/hazards/choices.js';
-import { drainWarnings } from '../run/hazards/drains.js';
-import { lostWorkWarnings } from '../run/hazards/lost-work.js';
-import { memoryWarnings } from '../run/hazards/memory.js';
-import { unmeasuredWarnings } from '../run/hazards/unmeasured.js';
 import { modelWarnings } from '../run/model-warnings.js';
+import type { Evaluator } from '../verdict/evaluator.js';
+import { placementChoices } from '../verdict/hazards/choices.js';
+import { drainWarnings } from '../verdict/hazards/drains.js';
+import { lostWorkWarnings } from '../verdict/hazards/lost-work.js';
+import { memoryWarnings } from '../verdict/hazards/memory.js';
+import { unmeasuredWarnings } from '../verdict/hazards/unmeasured-clients.js';
+import { seedsFor } from '../verdict/stopping.js';
 
 export function warningsOf(scenario: Scenario, evaluator: Evaluator): Warning[] {
   const { runs, merged } = evaluator;

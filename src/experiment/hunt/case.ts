@@ -23,7 +23,7 @@ import { byProcesses } from '../run/node-names.js';
 import { hasPrograms } from '../run/simulate/programs.js';
 import { type Models, type SimulateOptions, simulate } from '../run/simulate.js';
 import { activityOf, recoveryOf } from './activity.js';
-import { addExercised, watchHandlers } from './exercised.js';
+import { addExercised, watchHandlers } from './exercised-parts.js';
 import { successesOf } from './successes.js';
 
 /** A failure of a case. */
@@ -69,7 +69,7 @@ export interface CaseOutcome {
   readonly uncontrolled?: readonly string[];
   readonly sqlErrors?: readonly string[];
   readonly conditions: readonly ConditionRecord[];
-  /** The keys of the parts that the case exercised; see `exercised.ts`. */
+  /** The keys of the parts that the case exercised; see `exercised-parts.ts`. */
   readonly exercised: readonly string[];
   /** The kind and planned duration of each fault, and whether it had any effect. */
   readonly faults: readonly { readonly kind: string; readonly hit: boolean; readonly length: Duration }[];

@@ -5,7 +5,7 @@
 
 import { numbersFrom, sumOf } from '../../kernel/collect.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { hasRealServer } from '../run/determinism/unrepeatable.js';
+import { hasRealServer } from '../run/determinism/unrepeatable-runs.js';
 import { hasPrograms } from '../run/simulate/programs.js';
 import type { Models } from '../run/simulate.js';
 import { type Cases, generateScenario } from './generate.js';

@@ -23,11 +23,11 @@ import { placesOfNodes } from '../../sim/places/placement.js';
 import { type ClientGroup, isListener } from '../../sim/workload/client-group.js';
 import { hasPrograms } from '../run/simulate/programs.js';
 import type { Models } from '../run/simulate.js';
-import { withinAssumptions } from './assumed.js';
+import { withinAssumptions } from './fault-assumptions.js';
 import { clusterOf, drawSpan, generateFaults, generateScheduledFaults, withText } from './generate/faults.js';
-import { longRunOf } from './generate/longer.js';
+import { longRunOf } from './generate/longer-runs.js';
 import { generateNetwork, usualNetwork } from './generate/network.js';
-import { inSizeOf, isLarge } from './generate/smaller.js';
+import { inSizeOf, isLarge } from './generate/smaller-cases.js';
 import { withTwins } from './generate/twins.js';
 import { generateVariant, type Readable } from './generate/values.js';
 import {

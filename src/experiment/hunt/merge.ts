@@ -10,7 +10,7 @@ import { conditionName } from '../../analysis/format.js';
 import type { FailureGroup, HuntResult } from '../../analysis/results/hunt.js';
 import { sumDigests } from '../../kernel/digest.js';
 import { seedIndex } from '../run/seeds.js';
-import { keyOfPart } from './exercised.js';
+import { keyOfPart } from './exercised-parts.js';
 import { type MergeProblem, mergeProblems, type Part } from './parts.js';
 import { createTotals } from './totals.js';
 import { huntResult, requiredOf } from './verdict.js';

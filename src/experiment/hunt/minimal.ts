@@ -12,7 +12,7 @@ import { combineDigests } from '../../kernel/digest.js';
 import { withShortArguments } from '../../kernel/text.js';
 import { firstKeys } from '../../language/keys/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { unrepeatable } from '../run/determinism/unrepeatable.js';
+import { unrepeatable } from '../run/determinism/unrepeatable-runs.js';
 import type { Models } from '../run/simulate.js';
 import { type CaseOptions, type CaseOutcome, runCase } from './case.js';
 import { designChanges, statedDesign } from './changed-settings.js';

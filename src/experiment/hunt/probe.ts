@@ -16,7 +16,7 @@ import { stepsOf } from '../../scenario/node-group.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { SentKind } from '../../sim/faults/generate/cluster.js';
 import type { World } from '../../sim/world/world.js';
-import { hasRealServer } from '../run/determinism/unrepeatable.js';
+import { hasRealServer } from '../run/determinism/unrepeatable-runs.js';
 import type { Models, SimulateOptions } from '../run/simulate.js';
 import { ownTimes } from './own-times.js';
 import { sentKindsOf } from './probe-messages.js';

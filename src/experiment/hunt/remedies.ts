@@ -12,7 +12,7 @@ import type { Editable } from '../explain/interventions/candidate.js';
 import { candidatesOf } from '../explain/interventions/candidates.js';
 import { type Listener, searchRemedies, type Trials } from '../explain/interventions/remedies.js';
 import { type Score, scorerOf } from '../explain/interventions/score.js';
-import { hasRealServer } from '../run/determinism/unrepeatable.js';
+import { hasRealServer } from '../run/determinism/unrepeatable-runs.js';
 import type { Runner } from '../run/runs.js';
 import { type Cases, createCases, generateScenario } from './generate.js';
 import { type Case, caseOf, type Hunter, runSeries, seedsFrom } from './remedies/cases.js';

@@ -1,7 +1,7 @@
 /** Tests whether the failure of a case replays. Only a case with a real server may fail to. */
 import type { NotRepeated } from '../../analysis/results/uncontrolled.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { hasRealServer } from '../run/determinism/unrepeatable.js';
+import { hasRealServer } from '../run/determinism/unrepeatable-runs.js';
 import type { Models } from '../run/simulate.js';
 import { type CaseOptions, type CaseOutcome, type Failure, runCase } from './case.js';
 

@@ -17,7 +17,7 @@ import { readableOf } from './generate/values.js';
 import { type Cases, createCases, generateScenario, hasSmallerCases } from './generate.js';
 import { distinctTimes } from './own-times.js';
 import { type Checkpoint, createHunt, type Found, type Hunt } from './tracker.js';
-import { partsToExercise } from './unexercised.js';
+import { partsToExercise } from './unexercised-parts.js';
 
 export interface HuntRequest extends Partial<Pick<Hunting, 'faults' | 'progress'>> {
   readonly seed?: string;

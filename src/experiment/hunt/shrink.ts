@@ -9,7 +9,7 @@ import { createDigest } from '../../kernel/digest.js';
 import type { Instant } from '../../kernel/time.js';
 import { isOwnKeyword } from '../../language/outside.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { hasRealServer } from '../run/determinism/unrepeatable.js';
+import { hasRealServer } from '../run/determinism/unrepeatable-runs.js';
 import type { ShrinkCandidate, ShrinkContext } from './candidates/step.js';
 import { PASSES, type Pass, type Propose, REAL_SERVER_PASSES } from './candidates.js';
 

@@ -1,7 +1,7 @@
 /** The order of the first two stages of shrinking. */
 
 import type { Scenario } from '../../scenario/scenario.js';
-import { hasRealServer } from '../run/determinism/unrepeatable.js';
+import { hasRealServer } from '../run/determinism/unrepeatable-runs.js';
 import { hasPrograms } from '../run/simulate/programs.js';
 import type { Models } from '../run/simulate.js';
 import { COARSE_PASSES, TO_FIRST_OPERATIONS } from './candidates.js';

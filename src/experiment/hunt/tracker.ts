@@ -15,7 +15,7 @@ import type { LostRun } from '../run/job.js';
 import type { Models } from '../run/simulate.js';
 import { NO_ACTIVITY } from './activity.js';
 import type { CaseOutcome } from './case.js';
-import { keyOfPart } from './exercised.js';
+import { keyOfPart } from './exercised-parts.js';
 import type { OwnTime } from './own-times.js';
 import { type Counted, createTotals } from './totals.js';
 import { digestOfCase, huntResult, requiredOf } from './verdict.js';

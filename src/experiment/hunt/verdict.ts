@@ -5,7 +5,7 @@ import type { ConditionCoverage, HuntResult } from '../../analysis/results/hunt.
 import type { HuntReason } from '../../analysis/results/reason.js';
 import { type Verdict, worst } from '../../analysis/verdict.js';
 import { createDigest } from '../../kernel/digest.js';
-import { reasonsByCause } from '../evaluate/reasons.js';
+import { reasonsByCause } from '../verdict/reasons.js';
 import { neverSucceeded } from './successes.js';
 
 /** A result without its verdict and reasons. */

@@ -12,13 +12,13 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { policyOf } from '../../sim/calls/defaults.js';
 import type { Crash } from '../../sim/faults/crash.js';
 import { isPermanent } from '../../sim/faults/index.js';
-import { LOAD_ROUNDING, type Saturation, type StatedQueue } from '../evaluate/steadiness/station.js';
 import { changeOf } from '../run/constant-load.js';
 import { loading, type Scheduled, schedulesOf } from '../run/schedules.js';
 import type { Models } from '../run/simulate.js';
 import { type Loaded, resourcesOf } from './estimate/resources.js';
 import { isClosed, settle, startSources } from './estimate/sources.js';
 import { RETRIES, System } from './estimate/system.js';
+import { LOAD_ROUNDING, type Saturation, type StatedQueue } from './stated-queue.js';
 
 /** Adds `saturation` to the entry of every node group. The estimate can be slow, so it is made on the first call. */
 export function withSaturation(

@@ -6,7 +6,7 @@ import { lawOf } from '../../language/distributions/index.js';
 import type { Distribution } from '../../language/distributions/types.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { RecurringFault } from '../../sim/faults/recurring.js';
-import type { Effects } from './acted.js';
+import type { Effects } from './unstated-effects.js';
 
 export interface Episodes {
   /** The share of bad operations without any failure, and the number of operations behind it. */

@@ -12,12 +12,12 @@ import type { Instant } from '../../kernel/time.js';
 import { slidingWindows } from '../../scenario/expectations/series-value.js';
 import { DURATION_MAX, startsOf } from '../../scenario/timing.js';
 import type { SampledPeriod } from '../../sim/world/observer.js';
-import { disturbedFrom } from './course.js';
 import { burstsOf } from './disturbed-bounds.js';
 import { isLarge } from './load.js';
 import { type EarlierRun, earlierRun, type PlannedScenario } from './run-plan.js';
 import { meteredPeriod } from './simulate/costs.js';
 import { WAIT_MAX } from './simulate/run-to-end.js';
+import { disturbedFrom } from './stated-changes.js';
 
 /** The bursts of load, including a rise after the first tenth of the measured period that stays. */
 export const risesOf = cached((scenario: PlannedScenario): readonly Period[] => {
@@ -78,7 +78,7 @@ export function requiredCuts(scenario: PlannedScenario): Instant[] {
 export const bordersOf = (scenario: PlannedScenario, seed: string): readonly Instant[] =>
   bordersAfter(scenario, recordedBy(scenario, seed));
 
-/** The earlier run whose cells a seed keeps. The seeds that run beside a large pilot run have the same ones; see `ahead.ts`. */
+/** The earlier run whose cells a seed keeps. The seeds that run beside a large pilot run have the same ones; see `seeds-in-advance.ts`. */
 export const recordedBy = (scenario: PlannedScenario, seed: string): EarlierRun | undefined =>
   earlierRun(scenario, seed) ??
   (isLarge(scenario) && !scenario.plan?.isLater ? scenario.plan?.earlier?.[0] : undefined);

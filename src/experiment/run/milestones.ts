@@ -3,8 +3,8 @@
 import type { Reason } from '../../analysis/results/reason.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { changesOf, endOf } from './course.js';
 import { schedulesOf } from './schedules.js';
+import { changesOf, endOf } from './stated-changes.js';
 
 export interface Timer {
   readonly name: string;

@@ -4,7 +4,7 @@ import type { Warning } from '../../analysis/warnings.js';
 import { gcWarnings } from '../../scenario/gc-notes.js';
 import { unreceivedWarnings } from '../../scenario/received.js';
 import type { RunFindings, Scenario } from '../../scenario/scenario.js';
-import { unfinishedPlans } from './plans.js';
+import { unfinishedPlans } from './model-plans.js';
 
 export const modelWarnings = (scenario: Scenario, found: RunFindings): Warning[] => [
   ...scenario.families.flatMap(({ warnings }) => warnings.flatMap((check) => check(scenario, found))),

@@ -6,7 +6,7 @@
 
 import type { Models } from '../../scenario/source.js';
 import { entriesOf } from '../../scenario/timing.js';
-import { hasRealServer } from './determinism/unrepeatable.js';
+import { hasRealServer } from './determinism/unrepeatable-runs.js';
 import type { Nodes } from './node-names.js';
 import { asSimulated } from './other-times.js';
 import type { PlannedScenario } from './run-plan.js';

@@ -9,11 +9,11 @@ import { isDraining, transientOf } from '../../analysis/stats/drift.js';
 import { cached } from '../../kernel/cached.js';
 import type { Instant } from '../../kernel/time.js';
 import { isMetric } from '../../scenario/expectations/index.js';
-import { changesOf, disturbedFrom } from './course.js';
 import { canBeDiluted } from './disturbed-bounds.js';
 import { gridOf } from './grid.js';
 import { notContinued } from './other-times.js';
 import { type PlannedScenario, withPlan } from './run-plan.js';
+import { changesOf, disturbedFrom } from './stated-changes.js';
 
 interface Evaluated {
   readonly evaluations: readonly Evaluation[];

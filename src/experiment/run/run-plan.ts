@@ -21,7 +21,7 @@ export interface RunPlan {
   readonly hasImpact?: true;
   /** Further borders for the cells of the record. */
   readonly cuts?: readonly Instant[];
-  /** The runs that these runs continue; see `earlier.ts`. */
+  /** The runs that these runs continue; see `earlier-runs.ts`. */
   readonly earlier?: readonly EarlierRun[];
   /**
    * Set if runs stop as soon as they miss a bound by far, because only their verdict is needed. By far means this

@@ -78,7 +78,7 @@ export interface Runner {
    * thread, and one that has not begun is dropped for the next.
    */
   readonly spare?: Executor['run'] | undefined;
-  /** Absent until the command has read its scenario; see `evaluate/budget.ts`. */
+  /** Absent until the command has read its scenario; see `verdict/budget.ts`. */
   readonly budget?: Budget;
   /** Shows progress until `end` is called. */
   progress(work: Pick<Work, 'label' | 'runs' | 'atMost' | 'limitMs' | 'announcesTime'>): Progress;

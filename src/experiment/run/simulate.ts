@@ -58,7 +58,7 @@ import { deployedIn, withChangingSize } from './simulate/deployments.js';
 import { digestOfRun } from './simulate/digest.js';
 import { engineOf, soleRefusalOf } from './simulate/engine.js';
 import { awaitErasure, type WatchedDeletes, watchDeletes, withDeletes } from './simulate/erasure.js';
-import { stopIfHopeless } from './simulate/hopeless.js';
+import { stopIfHopeless } from './simulate/hopeless-runs.js';
 import { momentsOf } from './simulate/moments.js';
 import { excerptOf, type Needs, needsHistory, needsOf } from './simulate/needs.js';
 import { preparationOf } from './simulate/preparation.js';
@@ -106,7 +106,7 @@ export interface SimulateOptions {
   readonly onEvent?: EventWatch;
   /** Called for every message that a node sends over the network. */
   readonly onSend?: OnSend;
-  /** Creates the observer of calls, requests and jobs; see `follow.ts`. */
+  /** Creates the observer of calls, requests and jobs; see `span-tracing.ts`. */
   readonly spans?: (world: WorldView) => Observer;
   /** What the observer of a continued run traces. */
   readonly sampled?: readonly SampledPeriod[];

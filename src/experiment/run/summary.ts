@@ -17,13 +17,13 @@ import { UsageError } from '../../kernel/thrown.js';
 import type { Instant } from '../../kernel/time.js';
 import { type Expectation, evaluate } from '../../scenario/expectations/index.js';
 import { datasetsIn } from '../../scenario/family.js';
-import { type Effects, effectsOf } from './acted.js';
 import { disturbedBounds } from './disturbed-bounds.js';
 import type { Episodes } from './episodes.js';
 import type { Impact } from './impact.js';
+import { endOfPlans } from './model-plans.js';
 import { recoveryOf } from './outage.js';
-import { endOfPlans } from './plans.js';
 import type { PlannedScenario } from './run-plan.js';
+import { type Effects, effectsOf } from './unstated-effects.js';
 
 export interface RunSummary
   extends Pick<

@@ -14,7 +14,7 @@ import { greatest } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Scenario, WarmUpFound } from '../../scenario/scenario.js';
-import { earlierOf, withEarlier } from './earlier.js';
+import { earlierOf, withEarlier } from './earlier-runs.js';
 import { withRun } from './open-runs.js';
 import { type Models, type SimulateOptions, seedsOf } from './simulate.js';
 import { metricsOfRun } from './summary.js';

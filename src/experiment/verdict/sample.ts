@@ -3,15 +3,15 @@
 import type { Reason } from '../../analysis/results/reason.js';
 import { roundUp } from '../../analysis/stats/round-up.js';
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
-import { ALLOWANCE, FLOOR, GROWTH, LENGTHENINGS_MAX, SEEDS } from '../evaluate/budget.js';
-import { bySeedOf } from '../evaluate/evaluator.js';
-import { isAboutLater, isAwaited, isFailure } from '../evaluate/reasons.js';
 import { changeOf } from '../run/constant-load.js';
-import { changesOf } from '../run/course.js';
-import { continuing } from '../run/earlier.js';
+import { continuing } from '../run/earlier-runs.js';
 import { withTimes } from '../run/other-times.js';
 import type { PlannedScenario } from '../run/run-plan.js';
 import { seedsOf } from '../run/simulate.js';
+import { changesOf } from '../run/stated-changes.js';
+import { ALLOWANCE, FLOOR, GROWTH, LENGTHENINGS_MAX, SEEDS } from './constants.js';
+import { bySeedOf } from './evaluator.js';
+import { isAboutLater, isAwaited, isFailure } from './reasons.js';
 import {
   durationFor,
   type Inquiry,

@@ -18,21 +18,22 @@ import { type Expectation, isMetric, withoutWindow } from '../../scenario/expect
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { DURATION_MAX } from '../../scenario/timing.js';
-import { scaleOf } from '../evaluate/bounds/finding.js';
-import { ALLOWANCE, ceilingOf, SEEDS, seedsWithin, workOf } from '../evaluate/budget.js';
-import { createEvaluator, type Evaluator, type EvaluatorOptions } from '../evaluate/evaluator.js';
-import { type Outcome, outcomeOf, outcomeOfPeriod, verdictOfReason } from '../evaluate/reasons.js';
-import type { Drift } from '../evaluate/stocks.js';
 import { theoryOf } from '../predict/theory.js';
 import { hasConstantLoad } from '../run/constant-load.js';
-import { changesOf } from '../run/course.js';
-import { unsettledReasons } from '../run/hazards/index.js';
 import type { Collector } from '../run/job.js';
 import { dueAt } from '../run/milestones.js';
 import type { PlannedScenario } from '../run/run-plan.js';
 import { seedAt } from '../run/seeds.js';
 import { seedsOf } from '../run/simulate.js';
+import { changesOf } from '../run/stated-changes.js';
 import type { RunSummary } from '../run/summary.js';
+import { scaleOf } from './bounds/finding.js';
+import { ceilingOf, seedsWithin, workOf } from './budget.js';
+import { ALLOWANCE, FRESH_FROM, SEEDS } from './constants.js';
+import { createEvaluator, type Evaluator, type EvaluatorOptions } from './evaluator.js';
+import { unsettledReasons } from './hazards/index.js';
+import { type Outcome, outcomeOf, outcomeOfPeriod, verdictOfReason } from './reasons.js';
+import type { Drift } from './steadiness/stocks.js';
 
 /** The driver passes the runs of these seeds to the collector, until it has as many as it wants. */
 export interface Request {
@@ -214,9 +215,6 @@ export const isMissed = (trial: Trial): boolean => isEvidence(trial) && missesOf
 export const suspicionsOf = (trial: Trial): ReturnType<typeof missesOf> => missesOf(trial, suspicionOf);
 
 export const isSuspected = (trial: Trial): boolean => isEvidence(trial) && suspicionsOf(trial).size > 0;
-
-/** No experiment reaches this seed by its stopping rule. */
-const FRESH_FROM = 1000;
 
 /** Tests what one run has missed on fresh seeds, by the usual stopping rule. A violation of safety needs no second run. */
 export function* confirm(

@@ -13,8 +13,8 @@ import { memoFor } from '../run/memo.js';
 import type { PlannedScenario } from '../run/run-plan.js';
 import { type Job, type Progress, type Runner, runAll, type Work } from '../run/runs.js';
 import { needsPilots, type Pilot, pilotSeeds, settleWarmUp } from '../run/warm-up.js';
-import { withEqualPeriods } from './equal-periods.js';
-import { chooseTimes, hasOpenTimes, hasOpenWarmUp } from './horizon.js';
+import { withEqualPeriods } from './times/equal-periods.js';
+import { chooseTimes, hasOpenTimes, hasOpenWarmUp } from './times/horizon.js';
 import type { Procedure, Purpose } from './trials.js';
 
 export type { Collector };

@@ -1,7 +1,7 @@
 /**
  * The verdict of a scenario. Every command and the test library get it here; `docs/explanation/verdicts.md` has the rules.
  *
- * `horizon.ts` has chosen the times. The verdict completes the sample, and then probes other times.
+ * `times/horizon.ts` has chosen the times. The verdict completes the sample, and then probes other times.
  */
 
 import type { FollowUp } from '../../analysis/results/follow-up.js';
@@ -10,14 +10,15 @@ import type { ExpectationResult, Result } from '../../analysis/results/result.js
 import { worst } from '../../analysis/verdict.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Setting } from '../../scenario/settings.js';
-import { addedWorkOf, ceilingOf, FLOOR } from '../evaluate/budget.js';
-import { operationsOf } from '../evaluate/evaluator.js';
-import { guardReasons, isAwaited, isFailure, type Outcome, verdictOfReason } from '../evaluate/reasons.js';
 import { timeSettings } from '../run/other-times.js';
-import { laterPeriods } from './continuation.js';
-import { distantJobs } from './distant-jobs.js';
-import { type Findings, firmReasonsOf, withFacts } from './findings.js';
-import { movedFaults } from './moves.js';
+import { addedWorkOf, ceilingOf } from './budget.js';
+import { FLOOR } from './constants.js';
+import { operationsOf } from './evaluator.js';
+import { distantJobs } from './probes/distant-jobs.js';
+import { type Findings, firmReasonsOf, withFacts } from './probes/findings.js';
+import { laterPeriods } from './probes/later-periods.js';
+import { movedFaults } from './probes/moved-faults.js';
+import { guardReasons, isAwaited, isFailure, type Outcome, verdictOfReason } from './reasons.js';
 import { sample } from './sample.js';
 import {
   costOf,

@@ -2,7 +2,6 @@
 
 import { sizingCsv } from '../../../reports/pages/csv.js';
 import { cheapestSummary } from '../../../reports/pages/search-pages.js';
-import { budgetOf, withBudget } from '../../experiment/evaluate/budget.js';
 import { withInputNotes } from '../../experiment/explain/uncertainty/notes.js';
 import { type GridAxis, numbersIn } from '../../experiment/search/cheapest/grid.js';
 import { cheapestAtEnd } from '../../experiment/search/cheapest/measured-inputs.js';
@@ -10,6 +9,7 @@ import { planPods } from '../../experiment/search/cheapest/pods.js';
 import { type CheapestSearch, findCheapest } from '../../experiment/search/cheapest/run.js';
 import { axisOf } from '../../experiment/search/size/axis.js';
 import { labelsOf } from '../../experiment/search/sweep.js';
+import { budgetOf, withBudget } from '../../experiment/verdict/budget.js';
 import { assumptionsOf } from '../../scenario/assumptions.js';
 import { currencyIn } from '../../scenario/price.js';
 import { EXIT, UsageError } from './exit.js';

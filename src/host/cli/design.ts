@@ -2,8 +2,6 @@
 
 import { designSummary, designSummarySoFar } from '../../../reports/pages/design.js';
 import type { DesignResult } from '../../analysis/results/design.js';
-import { SEEDS } from '../../experiment/evaluate/budget.js';
-import type { SeedOptions } from '../../experiment/evaluate/until-ci.js';
 import { loadOf } from '../../experiment/run/load.js';
 import type { Runner } from '../../experiment/run/runs.js';
 import { flagsText } from '../../experiment/run/seeds.js';
@@ -11,6 +9,8 @@ import { type Concluded, runScenario } from '../../experiment/run-scenario.js';
 import { objectivesOf } from '../../experiment/search/failure-modes/list.js';
 import { runFailureModes } from '../../experiment/search/failure-modes/run.js';
 import type { Limited } from '../../experiment/search/limit/run.js';
+import { SEEDS } from '../../experiment/verdict/constants.js';
+import type { SeedOptions } from '../../experiment/verdict/until-ci.js';
 import { quoted } from '../../kernel/text.js';
 import { assumptionsOf } from '../../scenario/assumptions.js';
 import { boundedBy } from '../../scenario/expectations/bounded.js';

@@ -4,8 +4,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Block } from '../../../reports/pages/page.js';
-import type { SeedOptions } from '../../experiment/evaluate/until-ci.js';
 import { flagsText } from '../../experiment/run/seeds.js';
+import type { SeedOptions } from '../../experiment/verdict/until-ci.js';
 import { quoted } from '../../kernel/text.js';
 import { rewritten } from '../../scenario/edit.js';
 import {

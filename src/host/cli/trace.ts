@@ -6,7 +6,7 @@ import { writeLog } from '../../experiment/explain/chain/log.js';
 import type { Runner } from '../../experiment/run/runs.js';
 import { withWarmUp } from '../../experiment/run/warm-up.js';
 import { runProcedureHere } from '../../experiment/run-one.js';
-import { chooseTimes } from '../../experiment/verdict/horizon.js';
+import { chooseTimes } from '../../experiment/verdict/times/horizon.js';
 import type { Instant } from '../../kernel/time.js';
 import { didYouMean } from '../../language/suggest.js';
 import type { Scenario } from '../../scenario/scenario.js';

@@ -5,8 +5,8 @@ import type { RunOptions } from '../../experiment/run/job.js';
 import { dropped, type Executor, type Job } from '../../experiment/run/runs.js';
 import { withClockListener } from '../../experiment/run/simulate/clock-listener.js';
 import { runJob } from '../../experiment/run-one.js';
-import { ABANDONED, interruptible, readyToInterrupt } from './interruptible.js';
-import { throttled } from './throttled.js';
+import { throttled } from './clock-throttle.js';
+import { ABANDONED, interruptible, readyToInterrupt } from './interrupts.js';
 
 export interface InProcess extends Executor {
   /** The job in progress. It is named in the error message if a model calls `process.exit`. */

@@ -4,9 +4,9 @@ import { availableParallelism } from 'node:os';
 import type { RunOptions } from '../../experiment/run/job.js';
 import { dropped, type Executor, type Runner } from '../../experiment/run/runs.js';
 import { put } from '../../kernel/collect.js';
-import { createAssisted } from './assisted.js';
 import type { InProcess } from './in-process.js';
 import { claim, createTicket, type Ticket } from './ticket.js';
+import { createAssisted } from './two-threads.js';
 import type { WorkerPool } from './worker-pool.js';
 import { createWorkerPool } from './worker-pool.js';
 

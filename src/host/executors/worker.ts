@@ -12,7 +12,7 @@ import { UsageError } from '../../kernel/thrown.js';
 import { withKeywords } from '../../language/outside.js';
 import { keywordsOf } from '../../scenario/family.js';
 import { loadModels } from '../files/model-files.js';
-import { throttled } from './throttled.js';
+import { throttled } from './clock-throttle.js';
 import { claim, type Ticket } from './ticket.js';
 
 export interface RunRequest {

@@ -5,8 +5,8 @@
  */
 
 import type * as fc from 'fast-check';
-import { withinAssumptions } from '../../experiment/hunt/assumed.js';
 import { PASSES, shrinkPlans } from '../../experiment/hunt/candidates.js';
+import { withinAssumptions } from '../../experiment/hunt/fault-assumptions.js';
 import { clusterOf, generateFaults, generateScheduledFaults } from '../../experiment/hunt/generate/faults.js';
 import { generateNetwork } from '../../experiment/hunt/generate/network.js';
 import { generateWorkload } from '../../experiment/hunt/generate/workload.js';

@@ -6,9 +6,9 @@
 
 import { expectationReasonText } from '../../../reports/expectation-reason.js';
 import type { Evaluation } from '../../analysis/check/evaluation.js';
-import { bySeedOf } from '../../experiment/evaluate/evaluator.js';
-import { unrepeatable } from '../../experiment/run/determinism/unrepeatable.js';
+import { unrepeatable } from '../../experiment/run/determinism/unrepeatable-runs.js';
 import { simulate } from '../../experiment/run/simulate.js';
+import { bySeedOf } from '../../experiment/verdict/evaluator.js';
 import { checking, type Trial } from '../../experiment/verdict/trials.js';
 import { UsageError } from '../../kernel/thrown.js';
 import { type Expectation, keywordAndDataOf } from '../../scenario/expectations/index.js';

@@ -1,16 +1,16 @@
 /** Runs scenarios for tests, and returns records for matchers. */
 
 import type { RunRecord } from '../../analysis/run-record.js';
-import { SEEDS } from '../../experiment/evaluate/budget.js';
-import { createEvaluator, type Evaluator } from '../../experiment/evaluate/evaluator.js';
-import { addsRuns } from '../../experiment/evaluate/stopping.js';
 import { theoryOf } from '../../experiment/predict/theory.js';
 import type { FinishedRun } from '../../experiment/run/job.js';
 import { withoutPlan } from '../../experiment/run/run-plan.js';
 import { seedsOf, simulate } from '../../experiment/run/simulate.js';
 import { withWarmUp } from '../../experiment/run/warm-up.js';
 import { evaluateRecord, runProcedureHere } from '../../experiment/run-one.js';
-import { chooseTimes } from '../../experiment/verdict/horizon.js';
+import { SEEDS } from '../../experiment/verdict/constants.js';
+import { createEvaluator, type Evaluator } from '../../experiment/verdict/evaluator.js';
+import { addsRuns } from '../../experiment/verdict/stopping.js';
+import { chooseTimes } from '../../experiment/verdict/times/horizon.js';
 import type { Question } from '../../experiment/verdict/verdict.js';
 import { cached } from '../../kernel/cached.js';
 import { withHuntDefaults } from '../../scenario/defaults/apply.js';

@@ -4,7 +4,7 @@ import { reasonText } from '../../../reports/reason-text.js';
 import { settingText } from '../../experiment/run/seeds.js';
 import { simulate } from '../../experiment/run/simulate.js';
 import { runProcedureHere } from '../../experiment/run-one.js';
-import { hasOpenTimes } from '../../experiment/verdict/horizon.js';
+import { hasOpenTimes } from '../../experiment/verdict/times/horizon.js';
 import { checking, type Trial } from '../../experiment/verdict/trials.js';
 import { type Decision, decide } from '../../experiment/verdict/verdict.js';
 import type { Expectation } from '../../scenario/expectations/index.js';

@@ -1,6 +1,6 @@
 /**
  * Guards bound the memory of a run. They belong to the simulator and not to the simulated system, so they never reject or
- * delay work: a run that reaches one stops, and `experiment/evaluate/guards.ts` decides what it has shown until then.
+ * delay work: a run that reaches one stops, and `experiment/verdict/bounds/guards.ts` decides what it has shown until then.
  */
 
 import { formatCount } from '../../analysis/format.js';

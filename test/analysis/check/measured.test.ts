@@ -3,12 +3,12 @@
 import { describe, expect, test } from 'vitest';
 import { builtinModels } from '../../../models/index.js';
 import { emptyMetrics } from '../../../src/analysis/metrics/metrics.js';
-import { findMeasured } from '../../../src/experiment/evaluate/bounds/pooled.js';
-import { expectationResultOf } from '../../../src/experiment/evaluate/bounds/result.js';
-import { createShares } from '../../../src/experiment/evaluate/statistics/shares.js';
-import { createTails } from '../../../src/experiment/evaluate/statistics/tails.js';
-import { ANY_LENGTH } from '../../../src/experiment/evaluate/steadiness.js';
-import { standardOf } from '../../../src/experiment/evaluate/stopping.js';
+import { findMeasured } from '../../../src/experiment/verdict/bounds/pooled.js';
+import { expectationResultOf } from '../../../src/experiment/verdict/bounds/result.js';
+import { createShares } from '../../../src/experiment/verdict/statistics/shares.js';
+import { createTails } from '../../../src/experiment/verdict/statistics/tails.js';
+import { ANY_LENGTH } from '../../../src/experiment/verdict/steadiness.js';
+import { standardOf } from '../../../src/experiment/verdict/stopping.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel } from '../../../src/model/index.js';
 import { evaluateMeasured, type Measured } from '../../../src/scenario/expectations/measured.js';

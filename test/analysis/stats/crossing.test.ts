@@ -8,7 +8,7 @@ import type { Goal, Range } from '../../../src/analysis/stats/crossing/range.js'
 import type { Problem } from '../../../src/analysis/stats/crossing.js';
 import { findCrossing } from '../../../src/analysis/stats/crossing.js';
 import type { Verdict } from '../../../src/analysis/verdict.js';
-import { findBoundary, ordinalRange } from '../../../src/experiment/evaluate/boundary.js';
+import { findBoundary, ordinalRange } from '../../../src/experiment/explain/boundary-search.js';
 import { contradiction, nextCheaperOf } from '../../../src/experiment/search/size/bracket.js';
 import { median, numbersFrom, sumOf } from '../../../src/kernel/collect.js';
 import { normalQuantile } from '../../../src/kernel/math/normal.js';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { fallsBehind, isOverload } from '../../../src/analysis/stats/drift.js';
 import { mean } from '../../../src/analysis/stats/interval.js';
-import { FLOOR } from '../../../src/experiment/evaluate/budget.js';
+import { FLOOR } from '../../../src/experiment/verdict/constants.js';
 import type { Stream } from '../../../src/kernel/random.js';
 import { stream, times } from './experiments.js';
 import { late, levels } from './queue-levels.js';

@@ -11,12 +11,12 @@
  * recommend more.
  */
 
-import { trackPrecision } from '../../../dist/src/experiment/evaluate/precision.js';
-import { CURVE_QUANTILES } from '../../../dist/src/experiment/evaluate/statistics/statistics.js';
-import { trackSteadiness } from '../../../dist/src/experiment/evaluate/steadiness.js';
 import { createAggregate } from '../../../dist/src/experiment/explain/aggregate.js';
 import { theoryOf } from '../../../dist/src/experiment/predict/theory.js';
 import { runOne } from '../../../dist/src/experiment/run-one.js';
+import { trackPrecision } from '../../../dist/src/experiment/verdict/precision.js';
+import { CURVE_QUANTILES } from '../../../dist/src/experiment/verdict/statistics/statistics.js';
+import { trackSteadiness } from '../../../dist/src/experiment/verdict/steadiness.js';
 import { builtinModels, parseScenario } from '../../../dist/src/index.js';
 
 const models = new Map(builtinModels.map((model) => [model.name, model]));

@@ -8,8 +8,8 @@
 import { writeSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { mean } from '../../../src/analysis/stats/interval.js';
-import { createEvaluator, type Evaluator } from '../../../src/experiment/evaluate/evaluator.js';
 import type { FinishedRun } from '../../../src/experiment/run/job.js';
+import { createEvaluator, type Evaluator } from '../../../src/experiment/verdict/evaluator.js';
 import { createStreams } from '../../../src/kernel/random.js';
 import { MILLISECOND } from '../../../src/kernel/time.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';

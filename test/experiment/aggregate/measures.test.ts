@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import type { MeasureRecord } from '../../../src/analysis/run-record.js';
-import { measureRows, tableRows } from '../../../src/experiment/evaluate/statistics/measures.js';
+import { measureRows, tableRows } from '../../../src/experiment/verdict/statistics/measures.js';
 import { MS } from '../../analysis/operations.js';
 
 const duration = (values: readonly number[], parts: Partial<MeasureRecord> = {}): MeasureRecord => ({

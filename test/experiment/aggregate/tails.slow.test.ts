@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { MetricSubject } from '../../../src/analysis/metrics/measure.js';
 import { measure } from '../../../src/analysis/metrics/measure.js';
 import { emptyMetrics, mergeMetrics } from '../../../src/analysis/metrics/metrics.js';
-import { createTails } from '../../../src/experiment/evaluate/statistics/tails.js';
+import { createTails } from '../../../src/experiment/verdict/statistics/tails.js';
 import { exponential, stream, times } from '../../analysis/stats/experiments.js';
 import { once } from '../../support/once.js';
 import { metricsOfOperations, type Timed } from '../../support/record.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { causalPast } from '../../../src/experiment/hunt/explicit/causal-past.js';
-import { LOST, type Sent } from '../../../src/experiment/hunt/explicit/steered.js';
+import { LOST, type Sent } from '../../../src/experiment/hunt/explicit/steered-case.js';
 
 const sent = (from: string, to: string, at: number, until?: number): Sent => ({
   from,

@@ -4,7 +4,7 @@ import { runCase } from '../../../src/experiment/hunt/case.js';
 import { defaultSeedsOf } from '../../../src/experiment/hunt/default-seeds.js';
 import { createCases, generateScenario } from '../../../src/experiment/hunt/generate.js';
 import { minimise } from '../../../src/experiment/hunt/minimal.js';
-import { partsToExercise } from '../../../src/experiment/hunt/unexercised.js';
+import { partsToExercise } from '../../../src/experiment/hunt/unexercised-parts.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import { contradictionsIn } from '../../../src/scenario/never.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';

@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { HuntResult, Minimal } from '../../../src/analysis/results/hunt.js';
 import type { CaseOutcome } from '../../../src/experiment/hunt/case.js';
-import { keyOfPart } from '../../../src/experiment/hunt/exercised.js';
+import { keyOfPart } from '../../../src/experiment/hunt/exercised-parts.js';
 import { mergeHunts } from '../../../src/experiment/hunt/merge.js';
 import { createHunt, type HuntOptions } from '../../../src/experiment/hunt/tracker.js';
 import type { LostRun } from '../../../src/experiment/run/job.js';

@@ -1,6 +1,6 @@
 /** A hunt of a file with thousands of operations gives most seeds a small case. */
 import { expect, test } from 'vitest';
-import { inSizeOf } from '../../../src/experiment/hunt/generate/smaller.js';
+import { inSizeOf } from '../../../src/experiment/hunt/generate/smaller-cases.js';
 import { generateScenario } from '../../../src/experiment/hunt/generate.js';
 import { seedsOf } from '../../../src/experiment/run/simulate.js';
 import { chooseBy } from '../../../src/kernel/choose.js';

@@ -8,7 +8,7 @@ import { generateScenario } from '../../../src/experiment/hunt/generate.js';
 import { lostMemoryIn } from '../../../src/experiment/hunt/lost-memory.js';
 import { minimise } from '../../../src/experiment/hunt/minimal.js';
 import { createHunt, type Surroundings } from '../../../src/experiment/hunt/tracker.js';
-import { partsToExercise } from '../../../src/experiment/hunt/unexercised.js';
+import { partsToExercise } from '../../../src/experiment/hunt/unexercised-parts.js';
 import { casesIn, failuresIn, models, seedsUpTo } from './own-models.js';
 
 const file = (store: string, more = '', operations = 'read: 50%, write: 50%') => `

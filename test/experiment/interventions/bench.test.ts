@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { createBench } from '../../../src/experiment/explain/interventions/bench.js';
 import { earlierRun } from '../../../src/experiment/run/run-plan.js';
 import { runProcedureHere } from '../../../src/experiment/run-one.js';
-import { chooseTimes } from '../../../src/experiment/verdict/horizon.js';
+import { chooseTimes } from '../../../src/experiment/verdict/times/horizon.js';
 import { sourceOfText } from '../../support/advice.js';
 import { runnerOf } from '../../support/runner.js';
 

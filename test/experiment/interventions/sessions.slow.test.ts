@@ -1,10 +1,10 @@
 /** A change that meets a bound by leaving sessions disconnected is no remedy. */
 import { expect, test } from 'vitest';
-import { createEvaluator } from '../../../src/experiment/evaluate/evaluator.js';
 import { observationOf } from '../../../src/experiment/explain/interventions/observation.js';
 import { scorerOf } from '../../../src/experiment/explain/interventions/score.js';
 import { modelWarnings } from '../../../src/experiment/run/model-warnings.js';
 import { runOne } from '../../../src/experiment/run-one.js';
+import { createEvaluator } from '../../../src/experiment/verdict/evaluator.js';
 import { evaluated } from '../../support/evaluated.js';
 import { models, type Settings } from '../../support/small-scenario.js';
 

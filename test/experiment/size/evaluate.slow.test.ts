@@ -5,10 +5,10 @@
  */
 
 import { expect, test } from 'vitest';
-import { createEvaluator } from '../../../src/experiment/evaluate/evaluator.js';
 import { seedsOf } from '../../../src/experiment/run/simulate.js';
 import { summarise } from '../../../src/experiment/run/summary.js';
 import { createSizeEvaluator } from '../../../src/experiment/search/size/evaluate.js';
+import { createEvaluator } from '../../../src/experiment/verdict/evaluator.js';
 import { normalQuantile } from '../../../src/kernel/math.js';
 import { createStreams } from '../../../src/kernel/random.js';
 import { type Brief, MS } from '../../analysis/operations.js';

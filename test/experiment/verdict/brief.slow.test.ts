@@ -1,9 +1,9 @@
 /** Work that a verdict or a search leaves out where it would show nothing. */
 import { expect, test } from 'vitest';
-import { SEEDS } from '../../../src/experiment/evaluate/budget.js';
 import { seedsOf } from '../../../src/experiment/run/simulate.js';
 import { runProcedureHere } from '../../../src/experiment/run-one.js';
-import { chooseTimes } from '../../../src/experiment/verdict/horizon.js';
+import { SEEDS } from '../../../src/experiment/verdict/constants.js';
+import { chooseTimes } from '../../../src/experiment/verdict/times/horizon.js';
 import { trialOf } from '../../../src/experiment/verdict/trials.js';
 import { decide } from '../../../src/experiment/verdict/verdict.js';
 import { SECOND } from '../../../src/kernel/time.js';

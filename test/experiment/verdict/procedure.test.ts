@@ -7,11 +7,27 @@ import { emptyMetrics } from '../../../src/analysis/metrics/metrics.js';
 import { windowStep } from '../../../src/analysis/metrics/windows.js';
 import { SATURATED, VIOLATING_SHARE_MAX } from '../../../src/analysis/results/subject.js';
 import { ERRORS_MIN, OVERLOAD_MIN } from '../../../src/analysis/stats/drift.js';
-import * as budget from '../../../src/experiment/evaluate/budget.js';
-import { BEGINNING } from '../../../src/experiment/evaluate/stocks.js';
-import { CHOICES_MAX, CLEAR_FACTOR, SEEDS_PER_CHOICE } from '../../../src/experiment/evaluate/stopping.js';
 import { schedulesOf } from '../../../src/experiment/run/schedules.js';
 import type { RunSummary } from '../../../src/experiment/run/summary.js';
+import { addedWorkOf } from '../../../src/experiment/verdict/budget.js';
+import {
+  ALLOWANCE,
+  BEGINNING,
+  BUDGET,
+  CEILING,
+  CHOICES_MAX,
+  CLEAR_FACTOR,
+  FLOOR,
+  GROWTH,
+  LEAD,
+  LENGTH,
+  LENGTHENINGS_MAX,
+  MOVES,
+  PROGRAM_WEIGHT,
+  RUN_OVERHEAD,
+  SEEDS,
+  SEEDS_PER_CHOICE,
+} from '../../../src/experiment/verdict/constants.js';
 import { MILLISECOND, SECOND } from '../../../src/kernel/time.js';
 import { boundedBy } from '../../../src/scenario/expectations/bounded.js';
 import { holds } from '../../../src/scenario/expectations/holds.js';
@@ -92,7 +108,7 @@ function verdictOf(system: System, settings: Settings = {}, runs?: number, workL
   const decision = decidedBy(
     (scenario, seed) => {
       const summary = recordOf(system, scenario, seed);
-      work += budget.addedWorkOf(scenario, summary);
+      work += addedWorkOf(scenario, summary);
       return { kind: 'finished', seed, summary, span: undefined };
     },
     read.scenario,
@@ -262,7 +278,7 @@ test('a verdict without any budget left still waits for a timer, and moves its f
   const [without, usual] = [0, undefined].map(
     (work) => verdictOf({ eventsPerSecond: 1000 }, fault, undefined, work).followUp.faultTimes,
   );
-  expect(usual).toBeGreaterThan(budget.SEEDS.min);
+  expect(usual).toBeGreaterThan(SEEDS.min);
   expect(without).toBe(usual);
 });
 
@@ -389,9 +405,10 @@ test('the table in the documentation has the values of the code', () => {
     .join(' ')
     .match(/\d[\d,.]*/g)!
     .map((each) => Number(each.replaceAll(',', '')));
-  const own = Object.values(budget).flatMap((each) => (typeof each === 'function' ? [] : each));
-  const others = [SEEDS_PER_CHOICE, CHOICES_MAX, CLEAR_FACTOR, VIOLATING_SHARE_MAX, USUAL_DURATION];
-  const all = [...own, ...others, 1 / BEGINNING, ERRORS_MIN, OVERLOAD_MIN, SATURATED]
+  const ofWork = [FLOOR, SEEDS, CEILING, BUDGET, ALLOWANCE, PROGRAM_WEIGHT, RUN_OVERHEAD];
+  const ofTimes = [USUAL_DURATION, LENGTH, LEAD, GROWTH, LENGTHENINGS_MAX, MOVES];
+  const ofStopping = [SEEDS_PER_CHOICE, CHOICES_MAX, CLEAR_FACTOR, VIOLATING_SHARE_MAX];
+  const all = [...ofWork, ...ofTimes, ...ofStopping, 1 / BEGINNING, ERRORS_MIN, OVERLOAD_MIN, SATURATED]
     .flatMap((each) => (typeof each === 'number' ? each : Object.values(each)))
     .map((value) => (value >= SECOND ? value / SECOND : value));
   expect(numbers.toSorted()).toEqual(all.toSorted());

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { runOne, runProcedureHere } from '../../../src/experiment/run-one.js';
-import { chooseTimes } from '../../../src/experiment/verdict/horizon.js';
+import { chooseTimes } from '../../../src/experiment/verdict/times/horizon.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import { SECOND } from '../../../src/kernel/time.js';
 import type { Setting } from '../../../src/scenario/settings.js';

@@ -44,7 +44,7 @@ test('run loads no other command or renderer, workers load no command, and a sec
     'src/host/cli/commands/run.ts',
   ]);
   expect(modulesOf('worker', /executors|commander|\/cli\/|reports\/(pages|charts\/index)|vega/)).toEqual([
-    'src/host/executors/throttled.ts',
+    'src/host/executors/clock-throttle.ts',
     'src/host/executors/ticket.ts',
     'src/host/executors/worker.ts',
   ]);

@@ -1,8 +1,8 @@
 /** The main thread and one worker share the jobs, and each job runs once. */
 import { expect, test } from 'vitest';
 import { dropped, type Executor, type Job } from '../../../src/experiment/run/runs.js';
-import { createAssisted } from '../../../src/host/executors/assisted.js';
 import { claim } from '../../../src/host/executors/ticket.js';
+import { createAssisted } from '../../../src/host/executors/two-threads.js';
 import type { WorkerPool } from '../../../src/host/executors/worker-pool.js';
 
 /** The worker serves `speed` of its offers during each run of this thread. */

@@ -1,6 +1,6 @@
 /** Messages that are never acknowledged count as slower than any bound, and retries count as duplicates. */
 import { describe, expect, test } from 'vitest';
-import { measureRows, tableRows } from '../../../src/experiment/evaluate/statistics/measures.js';
+import { measureRows, tableRows } from '../../../src/experiment/verdict/statistics/measures.js';
 import { evaluated } from '../../support/evaluated.js';
 
 /** 40 messages a second for 5 s; the worker does 10 a second unless `steps` says otherwise. */

@@ -1,7 +1,7 @@
 /** A service that honours idempotency keys. */
 import { expect, test } from 'vitest';
 import { honouredKeys } from '../../../models/messaging/plugin/proposals.js';
-import { assumedIn } from '../../../src/experiment/evaluate/assumed.js';
+import { assumedIn } from '../../../src/experiment/explain/assumed-values.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { evaluated } from '../../support/evaluated.js';
 import { models, type Settings, scenarioOf, textOf } from '../../support/small-scenario.js';

@@ -1,6 +1,6 @@
 /** Results account for consumers, which the log does not name. */
 import { expect, test } from 'vitest';
-import { behindQueues } from '../../../src/experiment/run/hazards/messages.js';
+import { behindQueues } from '../../../src/experiment/verdict/hazards/messages.js';
 import { evaluated } from '../../support/evaluated.js';
 
 const TEXT = `

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { station as exampleStation } from '../../../models/examples/station.js';
-import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
+import { simulateAndFollow } from '../../../src/experiment/run/span-tracing.js';
 import { OWN_QUEUE, type Request } from '../../../src/model/index.js';
 import { parsed, resultOf } from '../../experiment/queues.js';
 import { hopsOf, scenarioWith } from '../../sim/spans/followed.js';

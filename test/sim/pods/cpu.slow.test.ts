@@ -1,7 +1,7 @@
 /** CPU limits, time slicing and shared machines, against arithmetic, theory and a brute-force scheduler. */
 import { describe, expect, test } from 'vitest';
-import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
+import { simulateAndFollow } from '../../../src/experiment/run/span-tracing.js';
 import { createStreams } from '../../../src/kernel/random.js';
 import { defineModel } from '../../../src/model/index.js';
 import { Machine } from '../../../src/sim/pods/cpu.js';

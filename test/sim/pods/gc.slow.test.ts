@@ -1,7 +1,7 @@
 /** Garbage collection in a system: its pauses, its CPU, the live heap, faults, and its settings. */
 import { describe, expect, test } from 'vitest';
 import { estimate } from '../../../src/experiment/predict/estimate/estimate.js';
-import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
+import { simulateAndFollow } from '../../../src/experiment/run/span-tracing.js';
 import { assumptionsOf } from '../../../src/scenario/assumptions.js';
 import { gcWarnings } from '../../../src/scenario/gc-notes.js';
 import { printScenario } from '../../../src/scenario/print.js';

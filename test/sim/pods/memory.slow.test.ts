@@ -1,10 +1,10 @@
 /** Memory, kills and restarts, against arithmetic. */
 import { describe, expect, test } from 'vitest';
 import { reasonText } from '../../../reports/reason-text.js';
-import { assumedIn } from '../../../src/experiment/evaluate/assumed.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
-import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
+import { assumedIn } from '../../../src/experiment/explain/assumed-values.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
+import { simulateAndFollow } from '../../../src/experiment/run/span-tracing.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { evaluated, parsed } from '../../support/evaluated.js';

@@ -1,8 +1,8 @@
 /** Short runs do not pass because a heap is still filling, or because they have missed a rare pause, kill or leak. */
 import { describe, expect, test } from 'vitest';
-import { createEvaluator } from '../../../src/experiment/evaluate/evaluator.js';
 import { circumstances } from '../../../src/experiment/explain/detail/circumstances.js';
 import { runOne } from '../../../src/experiment/run-one.js';
+import { createEvaluator } from '../../../src/experiment/verdict/evaluator.js';
 import { evaluated } from '../../support/evaluated.js';
 import { S } from '../../support/scenario.js';
 import { models, type Settings } from '../../support/small-scenario.js';

@@ -1,9 +1,9 @@
 /** The spans of a run that is continued. */
 import { expect, test, vi } from 'vitest';
-import { continuing } from '../../../src/experiment/run/earlier.js';
-import { simulateAndFollow, withSpans } from '../../../src/experiment/run/follow.js';
+import { continuing } from '../../../src/experiment/run/earlier-runs.js';
 import { simulateOrContinue } from '../../../src/experiment/run/open-runs.js';
 import { withTimes } from '../../../src/experiment/run/other-times.js';
+import { simulateAndFollow, withSpans } from '../../../src/experiment/run/span-tracing.js';
 import { SECOND } from '../../../src/kernel/time.js';
 import { parsed } from '../../support/evaluated.js';
 import { models } from '../../support/small-scenario.js';

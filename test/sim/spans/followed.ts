@@ -3,7 +3,7 @@
 import { seriesOf } from '../../../src/analysis/record/series.js';
 import type { CriticalPath, System } from '../../../src/analysis/results/system.js';
 import type { RunRecord } from '../../../src/analysis/run-record.js';
-import { simulateAndFollow, systemOf } from '../../../src/experiment/run/follow.js';
+import { simulateAndFollow, systemOf } from '../../../src/experiment/run/span-tracing.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import { models } from '../../support/small-scenario.js';

@@ -3,9 +3,9 @@
 import { expect, test } from 'vitest';
 import { hasResponse } from '../../../src/analysis/history/history.js';
 import { system as definition } from '../../../src/analysis/results/system.js';
-import { simulateAndFollow, systemOf } from '../../../src/experiment/run/follow.js';
 import { sampledPeriods } from '../../../src/experiment/run/grid.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
+import { simulateAndFollow, systemOf } from '../../../src/experiment/run/span-tracing.js';
 import { sumOf } from '../../../src/kernel/collect.js';
 import { Spans } from '../../../src/sim/spans/index.js';
 import { effort } from '../../support/effort.js';

@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import { resourcesIn } from '../../../src/analysis/metrics/resource.js';
 import { busiestOf } from '../../../src/experiment/explain/utilisation.js';
-import { roomOf } from '../../../src/experiment/run/batch-fed.js';
-import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
+import { roomOf } from '../../../src/experiment/run/batch-resources.js';
+import { simulateAndFollow } from '../../../src/experiment/run/span-tracing.js';
 import type { Request } from '../../../src/model/index.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
 import { metered } from '../../support/metered.js';

@@ -1,6 +1,6 @@
 /** The expectation `erasure`, against times that follow from the schedule of each case. */
 import { describe, expect, test } from 'vitest';
-import { findWorstRun } from '../../../src/experiment/evaluate/bounds/checks.js';
+import { findWorstRun } from '../../../src/experiment/verdict/bounds/checks.js';
 import { decided } from '../../support/decided.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
 import { hunted } from '../../support/hunted.js';

@@ -1,6 +1,6 @@
 /** The measure `end-to-end`, against arithmetic. The pipeline is: api, outbox, log, consumer. */
 import { expect, test } from 'vitest';
-import { simulateAndFollow } from '../../../src/experiment/run/follow.js';
+import { simulateAndFollow } from '../../../src/experiment/run/span-tracing.js';
 import { decided } from '../../support/decided.js';
 import { evaluated } from '../../support/evaluated.js';
 import { MS, S } from '../../support/scenario.js';

@@ -7,7 +7,7 @@ import type { Subject } from '../../run/job.js';
 import { learn, type Naming, type Nodes, nodeNames, processOn } from '../../run/node-names.js';
 import { changesText } from './changes-text.js';
 import { describe } from './describe.js';
-import { disputedIn, originsIn } from './disputed.js';
+import { disputedIn, originsIn } from './disputed-values.js';
 import { type Action, comparable, type Entry } from './entry.js';
 import { factsOf } from './facts.js';
 import { folded } from './fold.js';

@@ -5,7 +5,7 @@ import type { Message, NodeId } from '../../../model/message.js';
 import type { Change, Flight } from '../../../sim/journal/step.js';
 import { isLost, messageOf } from '../../../sim/journal/step.js';
 import { nameIn, nodeNames } from '../../run/node-names.js';
-import { storedBy } from './disputed.js';
+import { storedBy } from './disputed-values.js';
 import { leavesOf } from './leaves.js';
 import { lostText } from './losses.js';
 import type { Merged } from './merge.js';

@@ -3,7 +3,7 @@
 import type { Instant } from '../../../kernel/time.js';
 import type { Flight } from '../../../sim/journal/step.js';
 import type { Naming } from '../../run/node-names.js';
-import type { IsDisputed } from './disputed.js';
+import type { IsDisputed } from './disputed-values.js';
 import type { Facts } from './facts.js';
 import type { Premature } from './losses.js';
 import type { Merged } from './merge.js';

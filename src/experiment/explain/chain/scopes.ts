@@ -3,7 +3,7 @@
 import type { Request } from '../../../model/message.js';
 import { messageOf } from '../../../sim/journal/step.js';
 import type { Subject } from '../../run/job.js';
-import { instanceTestOf, leavesOfStep } from './disputed.js';
+import { instanceTestOf, leavesOfStep } from './disputed-values.js';
 import { SCOPES, type Scope } from './entry.js';
 import { isLate } from './facts.js';
 import { isClock } from './leaves.js';

@@ -9,27 +9,15 @@ import { isCorrectness } from '../../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../../scenario/expectations/index.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
-import { CLOSE_SHARE } from '../../evaluate/boundary.js';
-import {
-  ALLOWANCE,
-  type Budgeted,
-  CEILING,
-  ceilingOf,
-  effortOf,
-  FLOOR,
-  RUN_OVERHEAD,
-  SEEDS,
-  seedsWithin,
-  withShare,
-  workOf,
-} from '../../evaluate/budget.js';
-import type { Evaluator } from '../../evaluate/evaluator.js';
-import { addsRuns } from '../../evaluate/stopping.js';
-import { isSystem } from '../../run/is-system.js';
 import type { PlannedScenario } from '../../run/run-plan.js';
 import type { Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';
-import { laterPeriod } from '../../verdict/continuation.js';
+import { isSystem } from '../../run/traced-scenarios.js';
+import { type Budgeted, ceilingOf, effortOf, seedsWithin, withShare, workOf } from '../../verdict/budget.js';
+import { ALLOWANCE, CEILING, CLOSE_SHARE, FLOOR, RUN_OVERHEAD, SEEDS } from '../../verdict/constants.js';
+import type { Evaluator } from '../../verdict/evaluator.js';
+import { laterPeriod } from '../../verdict/probes/later-periods.js';
+import { addsRuns } from '../../verdict/stopping.js';
 import type { Decision } from '../../verdict/verdict.js';
 import { type Bench, createBench, freshSeeds } from './bench.js';
 import type { Candidate, Editable } from './candidate.js';

@@ -10,13 +10,13 @@ import type { Duration } from '../../../kernel/time.js';
 import { type Expectation, isMetric } from '../../../scenario/expectations/index.js';
 import type { Windowed } from '../../../scenario/expectations/windowed.js';
 import { isMovable } from '../../../scenario/timing.js';
-import { GROWTH, LEAD } from '../../evaluate/budget.js';
-import { changesOf, longestCycle, regularWork } from '../../run/course.js';
 import { canBeDiluted } from '../../run/disturbed-bounds.js';
 import { slowestWorkOf } from '../../run/milestones.js';
 import { withTimes } from '../../run/other-times.js';
 import type { PlannedScenario } from '../../run/run-plan.js';
-import { limitsMisses } from '../../run/simulate/hopeless.js';
+import { limitsMisses } from '../../run/simulate/hopeless-runs.js';
+import { changesOf, longestCycle, regularWork } from '../../run/stated-changes.js';
+import { GROWTH, LEAD } from '../../verdict/constants.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
 

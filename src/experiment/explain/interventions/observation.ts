@@ -8,14 +8,14 @@ import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { sumOf } from '../../../kernel/collect.js';
 import type { Instant } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Evaluator } from '../../evaluate/evaluator.js';
-import { type Goodput, goodputOf, totalOf } from '../../evaluate/goodput.js';
-import { type Outcome, outcomeOfPeriod } from '../../evaluate/reasons.js';
-import { costRows } from '../../evaluate/statistics/costs.js';
-import { settlingWithin } from '../../evaluate/stocks.js';
-import { changesOf } from '../../run/course.js';
 import { relevantResources } from '../../run/key-classes.js';
+import { changesOf } from '../../run/stated-changes.js';
 import { fingerprintOf } from '../../run/summary.js';
+import type { Evaluator } from '../../verdict/evaluator.js';
+import { type Outcome, outcomeOfPeriod } from '../../verdict/reasons.js';
+import { costRows } from '../../verdict/statistics/costs.js';
+import { type Goodput, goodputOf, totalOf } from '../../verdict/statistics/goodput.js';
+import { settlingWithin } from '../../verdict/steadiness/stocks.js';
 import type { Candidate } from './candidate.js';
 
 export interface Observation extends Outcome {

@@ -29,7 +29,7 @@ import {
   settingsOf,
 } from './search.js';
 import { cheapest, smallest, smallestOfBest, withoutNeedless } from './shrink.js';
-import { mayShortenPath, unloadedPath } from './unloaded.js';
+import { mayShortenPath, unloadedPath } from './unloaded-latency.js';
 
 /** The experiments behind advice. Runs and hunts each have their own. */
 export interface Trials extends Screen {

@@ -6,7 +6,7 @@ import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { isViolated, usedShare } from '../../../analysis/results/subject.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { log, log1p } from '../../../kernel/math.js';
-import { scaleOf } from '../../evaluate/bounds/finding.js';
+import { scaleOf } from '../../verdict/bounds/finding.js';
 import type { Observation } from './observation.js';
 
 export interface Score {

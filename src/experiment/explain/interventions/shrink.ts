@@ -3,7 +3,7 @@
  * are reduced to their smallest round size.
  */
 
-import { findBoundary, ordinalRange, type Tested } from '../../evaluate/boundary.js';
+import { findBoundary, ordinalRange, type Tested } from '../boundary-search.js';
 import { compareCosts, type Score } from './score.js';
 import {
   type Attempt,

@@ -24,14 +24,14 @@ import type { Expectation } from '../../../scenario/expectations/index.js';
 import { evaluateMeasured, metricsIn } from '../../../scenario/expectations/measured.js';
 import { UNITS } from '../../../scenario/expectations/units.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { valueOverRuns } from '../../evaluate/bounds/per-run.js';
-import { createEvaluator } from '../../evaluate/evaluator.js';
-import { metricsOf } from '../../evaluate/statistics/statistics.js';
-import { trackSteadiness } from '../../evaluate/steadiness.js';
 import { theoryOf } from '../../predict/theory.js';
 import type { Point } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
 import type { RunSummary } from '../../run/summary.js';
+import { valueOverRuns } from '../../verdict/bounds/per-run.js';
+import { createEvaluator } from '../../verdict/evaluator.js';
+import { metricsOf } from '../../verdict/statistics/statistics.js';
+import { trackSteadiness } from '../../verdict/steadiness.js';
 import { collectFinished, runVariants } from '../../verdict/variants.js';
 import { type MeasuredInput, measuredInputs, withInputsAt } from './inputs.js';
 

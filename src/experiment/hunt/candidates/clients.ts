@@ -37,7 +37,7 @@ const LIMITS = [1, 10, 100, 1000, 10_000];
 /** Minimum time during which clients are active. */
 const SHORTEST: Duration = 10 * MILLISECOND;
 
-/** The operations of a schedule are shrunk one by one, in `explicit/smallest.ts`. */
+/** The operations of a schedule are shrunk one by one, in `explicit/smallest-case.ts`. */
 const unscheduled = ({ clients }: Scenario) => clients.filter(({ schedule }) => schedule === undefined);
 
 export function* fewerOperations(scenario: Scenario): Iterable<ShrinkCandidate> {

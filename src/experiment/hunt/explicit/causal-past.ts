@@ -1,7 +1,7 @@
 /** The causal past of a failure (Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", 1978). */
 
 import type { Instant } from '../../../kernel/time.js';
-import type { Sent } from './steered.js';
+import type { Sent } from './steered-case.js';
 
 /**
  * Returns the messages that can have influenced what `witnesses` saw until `end`. A lost or late message is included if it

@@ -8,7 +8,7 @@ import { messageName } from '../../../sim/faults/message-names.js';
 import { inOrder } from '../candidates/plans.js';
 import { withText } from '../candidates/refer.js';
 import { WRITE } from './programs.js';
-import { LOST, type Steered } from './steered.js';
+import { LOST, type Steered } from './steered-case.js';
 
 /** The number of a node in its group: 2 for `db/2`. */
 export const numberOf = (name: string): number => Number(name.slice(name.lastIndexOf('/') + 1));

@@ -9,7 +9,7 @@ import { put } from '../../../kernel/collect.js';
 import type { Instant } from '../../../kernel/time.js';
 import type { Message } from '../../../model/message.js';
 import { messageName } from '../../../sim/faults/message-names.js';
-import type { Sent } from './steered.js';
+import type { Sent } from './steered-case.js';
 
 /**
  * How to choose the counterpart among the messages of the same channel. `time` chooses the nearest in time, and `order`

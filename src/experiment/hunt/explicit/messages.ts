@@ -9,7 +9,7 @@ import { inOrder } from '../candidates/plans.js';
 import { faultBetween, groupOf, nodeNamed } from './faults.js';
 import { WRITE } from './programs.js';
 import { removeChunks, type Search } from './search.js';
-import { isAltered, LOST, type Sent, type Steered } from './steered.js';
+import { isAltered, LOST, type Sent, type Steered } from './steered-case.js';
 
 const alteredIn = ({ messages }: Steered): readonly Sent[] => messages.filter(isAltered);
 

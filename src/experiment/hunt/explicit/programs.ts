@@ -6,7 +6,7 @@ import type { Origin } from '../../../model/program.js';
 import { connectionOf } from '../../../sim/programs/sockets.js';
 import type { World } from '../../../sim/world/world.js';
 import { channelOf } from './match.js';
-import type { Sent } from './steered.js';
+import type { Sent } from './steered-case.js';
 
 /** Represents a program's write to a connection. If this message is lost, the connection is reset. */
 export const WRITE: Message = { kind: 'tcp-write' };

@@ -17,7 +17,7 @@ import { faultBetween, nodeNamed } from './faults.js';
 import { channelOf } from './match.js';
 import { writeOf } from './programs.js';
 import { type Routes, watchAttempts, withSchedule } from './record-clients.js';
-import { LOST, type Sent, type Steered } from './steered.js';
+import { LOST, type Sent, type Steered } from './steered-case.js';
 import { type Armed, pin, pinsOf } from './timers.js';
 
 /** Longer runs are not recorded, because the budget would allow only a few candidates. */

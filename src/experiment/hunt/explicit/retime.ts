@@ -3,7 +3,7 @@
 import type { Instant } from '../../../kernel/time.js';
 import { scheduled } from '../../../sim/workload/schedule.js';
 import { withText } from '../candidates/refer.js';
-import { LOST, type Steered } from './steered.js';
+import { LOST, type Steered } from './steered-case.js';
 
 /** @param map converts an old time to its new time, and must preserve the order of times */
 export function retimed(steered: Steered, map: (time: Instant) => Instant): Steered {

@@ -1,7 +1,7 @@
 /** The state of the search for a smaller explicit case, and delta debugging on it. */
 
 import { sumOf } from '../../../kernel/collect.js';
-import { isAltered, type Steered } from './steered.js';
+import { isAltered, type Steered } from './steered-case.js';
 
 export interface Search {
   /** The smallest failing case so far, with the messages of its own run. */

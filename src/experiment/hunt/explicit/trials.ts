@@ -15,7 +15,7 @@ import { isReadable } from '../controls.js';
 import { keyOf } from '../shrink.js';
 import { channelOf, type Matching, matcher } from './match.js';
 import { throughPrograms, WRITE, writeOf } from './programs.js';
-import { isAltered, LOST, type Sent, type Steered } from './steered.js';
+import { isAltered, LOST, type Sent, type Steered } from './steered-case.js';
 import { type Armed, pin, pinsOf } from './timers.js';
 
 export interface TrialOptions extends CaseOptions {

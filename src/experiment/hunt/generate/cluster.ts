@@ -14,7 +14,7 @@ import { overBy } from '../../../sim/faults/generate/times.js';
 import { faultsWith, type HuntedCluster } from '../../../sim/faults/index.js';
 import { rolesOfSteps } from '../../../sim/steps/measures.js';
 import type { Models } from '../../run/simulate.js';
-import { hasOwnModel } from '../exercised.js';
+import { hasOwnModel } from '../exercised-parts.js';
 import { type OwnTime, ownTimes } from '../own-times.js';
 import type { ProbedBehaviour } from '../probe.js';
 import { programTimeoutsOf } from './program-times.js';

@@ -15,8 +15,8 @@ import { generateMessage, groupOf, nodeOf, union } from '../../../sim/faults/gen
 import { overBy, rounded, toStep } from '../../../sim/faults/generate/times.js';
 import type { HuntedCluster } from '../../../sim/faults/index.js';
 import { hold, partition } from '../../../sim/faults/partition.js';
-import { type Drawn, mayDelay, peersOf, type Setting } from './drawn.js';
-import { late } from './late.js';
+import { type Drawn, mayDelay, peersOf, type Setting } from './fault-types.js';
+import { late } from './late-messages.js';
 import { briefCrash, mayCrash, maySlowDisks, stalledUntilCrash } from './restarts.js';
 
 const FAULTS_MAX = 12;

@@ -38,7 +38,7 @@ import { request as requestFault } from '../../../sim/faults/request.js';
 import { restart } from '../../../sim/faults/restart.js';
 import { slow } from '../../../sim/faults/slow.js';
 import { twin } from '../../../sim/faults/twin.js';
-import type { Drawn } from './drawn.js';
+import type { Drawn } from './fault-types.js';
 import { generateGroup, isJump, victimsOf } from './groups.js';
 import { generateSchedules, type Scheduled } from './schedules.js';
 

@@ -15,8 +15,8 @@ import { groupOf } from '../../../sim/faults/generate/nodes.js';
 import { rounded, toStep } from '../../../sim/faults/generate/times.js';
 import type { HuntedCluster } from '../../../sim/faults/index.js';
 import { interruptAt, mayInterrupt } from '../../../sim/faults/interrupt.js';
-import { allows, type Drawn, lengthOf, type Setting } from './drawn.js';
-import { late } from './late.js';
+import { allows, type Drawn, lengthOf, type Setting } from './fault-types.js';
+import { late } from './late-messages.js';
 
 const ROUNDS_MAX = 8;
 

@@ -21,7 +21,7 @@ import { interrupt, mayInterrupt } from '../../../sim/faults/interrupt.js';
 import { partition } from '../../../sim/faults/partition.js';
 import { pause } from '../../../sim/faults/pause.js';
 import { reset } from '../../../sim/faults/reset.js';
-import type { Drawn, Setting } from './drawn.js';
+import type { Drawn, Setting } from './fault-types.js';
 import { isJump } from './groups.js';
 
 /** The kinds of fault that a plan combines, with the weight of each combination. */

@@ -18,7 +18,7 @@ import { rounded, toStep } from '../../../sim/faults/generate/times.js';
 import type { HuntedCluster } from '../../../sim/faults/index.js';
 import { type Interrupt, interruptAt, mayInterrupt } from '../../../sim/faults/interrupt.js';
 import { hold } from '../../../sim/faults/partition.js';
-import { type Drawn, lengthOf, type Setting } from './drawn.js';
+import { type Drawn, lengthOf, type Setting } from './fault-types.js';
 
 const RESTARTS_MAX = 10;
 /** The time that a group gets to recover from a round, in timeouts. */

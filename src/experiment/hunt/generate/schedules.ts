@@ -18,9 +18,9 @@ import { generateNode, groupOf, union } from '../../../sim/faults/generate/nodes
 import { generateTimeout, rounded } from '../../../sim/faults/generate/times.js';
 import type { HuntedCluster } from '../../../sim/faults/index.js';
 import { interrupt, mayInterrupt } from '../../../sim/faults/interrupt.js';
-import { allows, type Drawn, lengthOf, mayDelay, peersOf, type Setting } from './drawn.js';
 import { failovers, replaceableIn } from './failovers.js';
-import { held, overtaking } from './late.js';
+import { allows, type Drawn, lengthOf, mayDelay, peersOf, type Setting } from './fault-types.js';
+import { held, overtaking } from './late-messages.js';
 import { generateLeaseFaults } from './leases.js';
 import { generateProgramFaults } from './programs.js';
 import {

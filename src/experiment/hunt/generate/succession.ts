@@ -8,7 +8,7 @@ import type { HuntedCluster } from '../../../sim/faults/index.js';
 import { interruptAt, mayInterrupt } from '../../../sim/faults/interrupt.js';
 import { hold, partition } from '../../../sim/faults/partition.js';
 import { request } from '../../../sim/faults/request.js';
-import type { Drawn, Setting } from './drawn.js';
+import type { Drawn, Setting } from './fault-types.js';
 
 const FAULTS_MAX = 12;
 

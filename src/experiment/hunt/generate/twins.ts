@@ -13,8 +13,8 @@ import { generateTimeout, rounded, toStep } from '../../../sim/faults/generate/t
 import type { Fault, HuntedCluster } from '../../../sim/faults/index.js';
 import { partition } from '../../../sim/faults/partition.js';
 import { REPEATS_MAX, type Twin, twin } from '../../../sim/faults/twin.js';
-import { withinAssumptions } from '../assumed.js';
-import type { Drawn } from './drawn.js';
+import { withinAssumptions } from '../fault-assumptions.js';
+import type { Drawn } from './fault-types.js';
 import { withText } from './faults.js';
 
 const ROUNDS_MAX = 6;

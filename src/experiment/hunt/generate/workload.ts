@@ -19,7 +19,7 @@ import type { Cluster } from '../../../sim/faults/generate/cluster.js';
 import { rounded, toStep } from '../../../sim/faults/generate/times.js';
 import type { Fault } from '../../../sim/faults/index.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
-import { isSteady } from './longer.js';
+import { isSteady } from './longer-runs.js';
 
 /** The share of retrying clients that wait for one attempt until their deadline, and so receive late responses. */
 const WAITING = 0.25;

@@ -12,7 +12,7 @@ import {
   type Sizes,
   statedSize,
 } from '../../../sim/world/wire/sizes.js';
-import { atLeast, type Fetched, meanFetched } from './fetched.js';
+import { atLeast, type Fetched, meanFetched } from './fetched-size.js';
 import type { Member } from './groups.js';
 import type { Payload, Visit } from './visit.js';
 import type { DemandPosition } from './walk.js';

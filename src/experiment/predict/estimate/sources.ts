@@ -13,7 +13,7 @@ import { policyOf } from '../../../sim/calls/defaults.js';
 import { type ClientGroup, isListener } from '../../../sim/workload/client-group.js';
 import { isActive, loadOf, rateOf } from '../../run/load.js';
 import { MEAN_AGE } from './connections.js';
-import { meanFetched } from './fetched.js';
+import { meanFetched } from './fetched-size.js';
 import { hottestOf, popularityOf } from './keys.js';
 import type { System } from './system.js';
 import type { Visit } from './visit.js';

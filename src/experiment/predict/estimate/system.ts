@@ -30,7 +30,7 @@ import { defaultsFor, POLICY_DEFAULTS } from '../../../sim/calls/defaults.js';
 import { OTHER } from '../../../sim/steps/compile.js';
 import { carriesData, MESSAGE_BYTES } from '../../../sim/world/wire/sizes.js';
 import { type Handshakes, holdStream, neverReuses, positionAt, walkPool } from './connections.js';
-import { atLeast, type Fetched, meanFetched } from './fetched.js';
+import { atLeast, type Fetched, meanFetched } from './fetched-size.js';
 import { fewestNodes, type Member, membersOf, paramsFor } from './groups.js';
 import { overlapOf } from './keys.js';
 import { type End, endOf, type Path, pathBetween } from './network.js';

@@ -2,7 +2,7 @@
 
 import type { DemandNode, Load } from '../../../model/demand.js';
 import type { SessionConnection } from '../../../model/policy.js';
-import type { Fetched } from './fetched.js';
+import type { Fetched } from './fetched-size.js';
 import type { Member } from './groups.js';
 import type { MachineShares } from './machines.js';
 import type { Skew, Spread } from './spread.js';

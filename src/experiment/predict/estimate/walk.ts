@@ -7,7 +7,7 @@ import type { Affected, Demand, DemandNode, Load } from '../../../model/demand.j
 import type { Policy } from '../../../model/policy.js';
 import { bytesPerEntry, waitingShareOf } from '../../../sim/pods/memory-use.js';
 import { CORES, CPU_LIMIT, MEMORY, THREADS } from '../../../sim/pods/resources.js';
-import { atLeast, type Fetched, meanFetched, mixed, type Progress } from './fetched.js';
+import { atLeast, type Fetched, meanFetched, mixed, type Progress } from './fetched-size.js';
 import type { Member } from './groups.js';
 import { HEAP, machineUse, quotaUse, throttledTime, usesOfWork } from './pods.js';
 import { added, atBusiest, NOWHERE, type Skew, type Spread, spreadOf, totalOf } from './spread.js';

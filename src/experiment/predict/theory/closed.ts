@@ -4,7 +4,7 @@ import { type Distribution, inSeconds, mean } from '../../../language/distributi
 import type { Scenario } from '../../../scenario/scenario.js';
 import { exponentialMean, isPlain, type TheoryStation } from '../../run/stated-stations.js';
 import type { Flows } from './flows.js';
-import type { StationTheory } from './known.js';
+import type { StationTheory } from './prediction-index.js';
 import { steady } from './processes.js';
 
 interface ClosedNetwork {

@@ -13,9 +13,9 @@ import { POLICY_DEFAULTS } from '../../../sim/calls/defaults.js';
 import type { Models } from '../../run/simulate.js';
 import { exponentialMean, isPlain, sameService, type TheoryStation } from '../../run/stated-stations.js';
 import type { Flow, Flows } from './flows.js';
-import { type Known, knownOf, type StationTheory } from './known.js';
 import { isCritical } from './loads.js';
 import { singleQueueTheories } from './open.js';
+import { type Known, knownOf, type StationTheory } from './prediction-index.js';
 import { callsOnce, processOfClients, steady } from './processes.js';
 import { ofOne, type TheoryResults } from './results.js';
 

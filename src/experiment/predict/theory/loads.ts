@@ -8,8 +8,8 @@ import type { LoadedQueue } from '../../../analysis/stats/correlation.js';
 import { momentsOf } from '../../../analysis/stats/theory/mg1.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { mean } from '../../../language/distributions/index.js';
-import type { StatedQueue } from '../../evaluate/steadiness/station.js';
 import type { TheoryStation } from '../../run/stated-stations.js';
+import type { StatedQueue } from '../stated-queue.js';
 import { type Flow, type Flows, snapToWhole } from './flows.js';
 import type { ArrivalProcess } from './processes.js';
 

@@ -9,8 +9,8 @@ import type { BatchSize } from '../../../language/arrivals/index.js';
 import type { Distribution } from '../../../language/distributions/index.js';
 import { exponentialMean, isPlain, type TheoryStation } from '../../run/stated-stations.js';
 import type { Flow, Flows } from './flows.js';
-import type { StationTheory } from './known.js';
 import { isCritical } from './loads.js';
+import type { StationTheory } from './prediction-index.js';
 import type { ArrivalProcess, ArrivalProcesses } from './processes.js';
 
 export function openTheories(

@@ -6,7 +6,7 @@ import { sumOf } from '../../../kernel/collect.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import type { TheoryStation } from '../../run/stated-stations.js';
 import type { Flows } from './flows.js';
-import type { Known } from './known.js';
+import type { Known } from './prediction-index.js';
 
 /** The predicted response times of a station in ms, excluding network delays. */
 export interface TheoryResults {

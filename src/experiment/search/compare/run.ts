@@ -7,11 +7,6 @@ import { quoted } from '../../../kernel/text.js';
 import { UsageError } from '../../../kernel/thrown.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
-import { SEEDS } from '../../evaluate/budget.js';
-import { RUNS_MIN } from '../../evaluate/precision.js';
-import { outcomeOfPeriod } from '../../evaluate/reasons.js';
-import { addsRuns } from '../../evaluate/stopping.js';
-import { precisionNote, type SeedOptions, seedsRequested, seedsText } from '../../evaluate/until-ci.js';
 import { trafficOf } from '../../explain/traffic.js';
 import { END_SEEDS_MAX, type InputEffects, inputEffects } from '../../explain/uncertainty/effects.js';
 import { measuredInputs } from '../../explain/uncertainty/inputs.js';
@@ -20,7 +15,11 @@ import type { Point, RunOptions, RunOutcome } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
 import { flagsText } from '../../run/seeds.js';
 import type { RunSummary } from '../../run/summary.js';
+import { LONGER_RUNS, SEEDS } from '../../verdict/constants.js';
+import { outcomeOfPeriod } from '../../verdict/reasons.js';
+import { addsRuns } from '../../verdict/stopping.js';
 import { isComplete, seedsForPass } from '../../verdict/trials.js';
+import { precisionNote, type SeedOptions, seedsRequested, seedsText } from '../../verdict/until-ci.js';
 import { type Collector, type Plan, runVariants } from '../../verdict/variants.js';
 import type { Decision } from '../../verdict/verdict.js';
 import { type Comparison, createComparison, type ScenarioPair } from '../compare.js';
@@ -176,7 +175,7 @@ export async function runPairs(
     get wanted() {
       if (untilCi === undefined) return undefined;
       // Only a complete pair can end the comparison.
-      return done % 2 === 1 ? Infinity : (comparison?.wanted ?? RUNS_MIN);
+      return done % 2 === 1 ? Infinity : (comparison?.wanted ?? LONGER_RUNS);
     },
   };
   const collect = ({ followed: _, ...point }: Point) => {

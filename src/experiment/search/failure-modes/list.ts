@@ -8,7 +8,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
 import { rolesOfSteps } from '../../../sim/steps/measures.js';
-import { hasOpenTimes } from '../../verdict/horizon.js';
+import { hasOpenTimes } from '../../verdict/times/horizon.js';
 import { requirementsOf } from '../../verdict/trials.js';
 import { faultOf, placesOf } from '../losses.js';
 import { availabilityOf } from '../size/slo.js';

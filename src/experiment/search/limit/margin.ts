@@ -4,7 +4,7 @@ import type { Threshold, Trigger } from '../../../analysis/results/stability.js'
 import { SECOND } from '../../../kernel/time.js';
 import { type Examined, examine, hasSurvived, observe } from '../../collapse/examine.js';
 import { type Design, TRIGGER_OPERATIONS, trialOf } from '../../collapse/triggers.js';
-import { findBoundary } from '../../evaluate/boundary.js';
+import { findBoundary } from '../../explain/boundary-search.js';
 import type { Laboratory } from './laboratory.js';
 
 /** The range of sizes, relative to the usual size of a trigger, and the precision of a threshold. */

@@ -16,12 +16,12 @@ import { accepts, ifMistake, type LoadedScenario, sweepOf } from '../../../scena
 import { dailyIn, rateRange, totalRate } from '../../../scenario/time-of-day.js';
 import { isListener } from '../../../sim/workload/client-group.js';
 import { isResized } from '../../collapse/triggers.js';
-import { withShare } from '../../evaluate/budget.js';
-import { goodputOf, totalOf } from '../../evaluate/goodput.js';
 import { resourcesOf } from '../../explain/utilisation.js';
 import { changeOf } from '../../run/constant-load.js';
 import { burstOf, type Load, loadOf } from '../../run/load.js';
 import { inAdvance, type Runner } from '../../run/runs.js';
+import { withShare } from '../../verdict/budget.js';
+import { goodputOf, totalOf } from '../../verdict/statistics/goodput.js';
 import { costOf } from '../../verdict/trials.js';
 import { type Axis, axisNear, axisOf, loadAxis, sessionsAxis } from '../size/axis.js';
 import { bottleneckOf } from '../size/bottleneck.js';

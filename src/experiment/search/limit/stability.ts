@@ -15,8 +15,8 @@ import {
 } from '../../collapse/examine.js';
 import { periodOf, type Trial } from '../../collapse/trial.js';
 import { type Design, shortestSizeOf, TRIAL_COST, trialOf, triggersOf } from '../../collapse/triggers.js';
-import { findBoundary, ordinalRange } from '../../evaluate/boundary.js';
-import { goodputOf } from '../../evaluate/goodput.js';
+import { findBoundary, ordinalRange } from '../../explain/boundary-search.js';
+import { goodputOf } from '../../verdict/statistics/goodput.js';
 import type { Laboratory } from './laboratory.js';
 import { marginOf } from './margin.js';
 import { meanTimesOf } from './mean-time.js';

@@ -8,7 +8,7 @@ import type { Remedy } from '../../../analysis/results/advice.js';
 import type { ExpectationResult, ReportData } from '../../../analysis/results/result.js';
 import type { Gain, Headroom } from '../../../analysis/results/sensitivity.js';
 import { greatest } from '../../../kernel/collect.js';
-import { findBoundary, ordinalRange } from '../../evaluate/boundary.js';
+import { findBoundary, ordinalRange } from '../../explain/boundary-search.js';
 import { cluesOf, effectOf } from '../../explain/interventions/advise.js';
 import { freshSeeds } from '../../explain/interventions/bench.js';
 import type { Candidate, Editable } from '../../explain/interventions/candidate.js';

@@ -1,7 +1,7 @@
 /** Gives a value the verdict of `foretell run`. Until then, it has only the verdict of its measured period. */
 
 import type { Reason } from '../../../analysis/results/reason.js';
-import { isAboutLater, verdictOfReason } from '../../evaluate/reasons.js';
+import { isAboutLater, verdictOfReason } from '../../verdict/reasons.js';
 import { durationWanted } from '../../verdict/sample.js';
 import type { Trial } from '../../verdict/trials.js';
 import { type Decision, isElsewhere, type Question } from '../../verdict/verdict.js';

@@ -11,7 +11,8 @@ import {
 } from '../../../analysis/stats/crossing.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { requestsOf } from '../../../sim/pods/resources.js';
-import { ALLOWANCE, ceilingOf } from '../../evaluate/budget.js';
+import { ceilingOf } from '../../verdict/budget.js';
+import { ALLOWANCE } from '../../verdict/constants.js';
 import { costOf } from '../../verdict/trials.js';
 import { areOpposed } from './conflict.js';
 import type { EvidenceOptions } from './evidence.js';

@@ -8,8 +8,8 @@
 import { formatCount } from '../../../analysis/format.js';
 import { isBounded, isCorrectness } from '../../../scenario/expectations/bounded.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Evaluator } from '../../evaluate/evaluator.js';
-import { CLEAR_FACTOR } from '../../evaluate/stopping.js';
+import { CLEAR_FACTOR } from '../../verdict/constants.js';
+import type { Evaluator } from '../../verdict/evaluator.js';
 
 const nearMisses = ({ expect }: Scenario, evaluator: Evaluator) =>
   evaluator

@@ -10,8 +10,8 @@ import type { SweptPath } from '../../../scenario/read/sweep.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { LoadedScenario, ScenarioFile } from '../../../scenario/source.js';
-import { SEEDS } from '../../evaluate/budget.js';
-import { isOpenEnded, type SeedOptions, seedsRequested } from '../../evaluate/until-ci.js';
+import { SEEDS } from '../../verdict/constants.js';
+import { isOpenEnded, type SeedOptions, seedsRequested } from '../../verdict/until-ci.js';
 import { parametersOf } from '../sweep.js';
 import { listedPoints, placeOf, sizeOf } from './grid.js';
 

@@ -9,12 +9,12 @@ import { comparisonSummary } from '../../../../reports/pages/comparison-page.js'
 import { comparisonCsv } from '../../../../reports/pages/csv.js';
 import type { Assumption } from '../../../analysis/results/assumption.js';
 import type { ComparisonResult } from '../../../analysis/results/sweep.js';
-import { budgetOf, withBudget } from '../../../experiment/evaluate/budget.js';
-import type { SeedOptions } from '../../../experiment/evaluate/until-ci.js';
 import { differenceAtEnd } from '../../../experiment/search/compare/measured-inputs.js';
 import { compareScenarios } from '../../../experiment/search/compare/run.js';
 import type { ScenarioPair } from '../../../experiment/search/compare.js';
 import { labelsOf } from '../../../experiment/search/sweep.js';
+import { budgetOf, withBudget } from '../../../experiment/verdict/budget.js';
+import type { SeedOptions } from '../../../experiment/verdict/until-ci.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { withCommonTimeouts } from '../../../scenario/defaults/apply.js';
 import type { Setting } from '../../../scenario/settings.js';

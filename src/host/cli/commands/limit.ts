@@ -3,7 +3,6 @@
 import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { limitSummary } from '../../../../reports/pages/search-pages.js';
 import type { LimitResult } from '../../../analysis/results/limit.js';
-import { budgetOf, withBudget } from '../../../experiment/evaluate/budget.js';
 import { withInputNotes } from '../../../experiment/explain/uncertainty/notes.js';
 import { printElsewhere } from '../../../experiment/hunt/print-elsewhere.js';
 import type { Runner } from '../../../experiment/run/runs.js';
@@ -12,6 +11,7 @@ import { type Limited, runLimit } from '../../../experiment/search/limit/run.js'
 import type { StabilityRequest } from '../../../experiment/search/limit/stability.js';
 import { availabilityOf } from '../../../experiment/search/size/slo.js';
 import { loopOf } from '../../../experiment/sustaining-loop.js';
+import { budgetOf, withBudget } from '../../../experiment/verdict/budget.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
 import { modelPathFrom } from '../../files/model-files.js';

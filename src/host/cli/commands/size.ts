@@ -3,7 +3,6 @@
 import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { sizingSummary } from '../../../../reports/pages/search-pages.js';
 import type { SizingResult } from '../../../analysis/results/sweep.js';
-import { type Budgeted, budgetOf, withBudget } from '../../../experiment/evaluate/budget.js';
 import { withInputNotes } from '../../../experiment/explain/uncertainty/notes.js';
 import { inAdvance } from '../../../experiment/run/runs.js';
 import { bottleneckOf } from '../../../experiment/search/size/bottleneck.js';
@@ -11,6 +10,7 @@ import { curveAt, valuesAround } from '../../../experiment/search/size/curve.js'
 import { searchAtEnd } from '../../../experiment/search/size/measured-inputs.js';
 import { runSizing, type Sized, type Sizing } from '../../../experiment/search/size/run.js';
 import { availabilityOf } from '../../../experiment/search/size/slo.js';
+import { type Budgeted, budgetOf, withBudget } from '../../../experiment/verdict/budget.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { isOfCollapse } from '../../../scenario/expectations/collapse.js';
 import { openScenario } from '../../files/scenario-file.js';

@@ -10,7 +10,7 @@ import { type Minimised, minimalText, minimise } from '../../../experiment/hunt/
 import { repeatCase } from '../../../experiment/hunt/repeat.js';
 import type { Hunted } from '../../../experiment/hunt/run.js';
 import type { Found } from '../../../experiment/hunt/tracker.js';
-import { hasRealServer, RealServerDiffers } from '../../../experiment/run/determinism/unrepeatable.js';
+import { hasRealServer, RealServerDiffers } from '../../../experiment/run/determinism/unrepeatable-runs.js';
 import { networkConditionsOf } from '../../../experiment/run/network-conditions.js';
 import type { Runner } from '../../../experiment/run/runs.js';
 import { runOne } from '../../../experiment/run-one.js';

@@ -2,11 +2,11 @@
 
 import { formatCount } from '../../../analysis/format.js';
 import type { ReportData, Result } from '../../../analysis/results/result.js';
-import { SEEDS } from '../../../experiment/evaluate/budget.js';
-import { addsRuns } from '../../../experiment/evaluate/stopping.js';
 import type { Collector } from '../../../experiment/experiment.js';
 import type { Executor, Runner } from '../../../experiment/run/runs.js';
 import { runScenario, type ScenarioRequest, type Source } from '../../../experiment/run-scenario.js';
+import { SEEDS } from '../../../experiment/verdict/constants.js';
+import { addsRuns } from '../../../experiment/verdict/stopping.js';
 import type { Reply } from '../messages.js';
 import { earlyAnswerOf, metricsOf } from './metrics.js';
 import type { Send } from './steps.js';

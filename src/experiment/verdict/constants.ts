@@ -1,0 +1,207 @@
+/**
+ * The constants of a verdict, by subject. `docs/explanation/verdicts.md` lists the main ones.
+ *
+ * Times are in ns, unless a name says otherwise. Work is counted in simulated events, which are the same on every machine and in
+ * both engines. A share lies between 0 and 1.
+ */
+
+import { SATURATED } from '../../analysis/results/subject.js';
+import { SECOND } from '../../kernel/time.js';
+
+// Evidence and work
+
+/** The evidence for a pass of a statistical bound: this many seeds, and in all this many operations or as much work. */
+export const FLOOR = { seeds: 10, operations: 200_000, work: 2_000_000 } as const;
+
+/** Fewer seeds than `min` hardly show what differs from run to run, so a verdict gets these even beyond the ceiling. */
+export const SEEDS = { min: 3, max: 200 } as const;
+
+export const CEILING = { general: 40_000_000, compiled: 100_000_000 } as const;
+
+/** The budget of a command, in ceilings. `report` has one for each of its parts: the run, the limit and the failure modes. */
+export const BUDGET = 4;
+
+/** A sample may use a share of the work that is left. A check without any sign of trouble gets a share of the ceiling. */
+export const ALLOWANCE = { sample: 0.5, precaution: 0.1 } as const;
+
+/** An event of a program costs about this many events of a model. */
+export const PROGRAM_WEIGHT = 100;
+
+/** Setting up and summarising a run costs about this many events, however short it is. */
+export const RUN_OVERHEAD = 20_000;
+
+/** The share of the ceiling for a value that is close to its bound. Beyond that, a search tries a safer value instead. */
+export const CLOSE_SHARE = 1 / 16;
+
+// The times of runs, and the probes of other times
+
+/** The shortest measured time, that of closed-loop clients, which state no rate, and the slowest timer for which a recovery waits. */
+export const LENGTH = { min: 3 * SECOND, withoutRate: 10 * SECOND, timerMax: 1800 * SECOND } as const;
+
+/** The share of a period that comes before its subject: the first guess of a warm-up, and the time before a timer. */
+export const LEAD = 0.1;
+
+/** A run grows by this factor if nothing says how long it must be. It is long against a time that fits into it this often. */
+export const GROWTH = 4;
+
+export const LENGTHENINGS_MAX = 4;
+
+/** If one time in seven is unlucky, `max` moves of the faults find one with 95 % probability. The worst get fresh seeds. */
+export const MOVES = { max: 20, confirmed: 2 } as const;
+
+/** The index of the first seed that confirms a miss. No experiment reaches it by its stopping rule. */
+export const FRESH_FROM = 1000;
+
+// Stopping
+
+/** The error probability of each early check, as a share of that of the last check. */
+export const EARLY_ERROR = 0.2;
+
+/** A value is clear if it differs from its bound by this factor. Only a clear failure may rest on fewer than three seeds. */
+export const CLEAR_FACTOR = 1.5;
+
+/** With this many seeds for each outcome of a random choice, a particular outcome is missed with a probability of about 1 %. */
+export const SEEDS_PER_CHOICE = 4;
+
+/** The most outcomes of a choice that count, so that their seeds stay affordable. */
+export const CHOICES_MAX = 16;
+
+/** The number of runs to use when runs must be lengthened. Fewer do not show whether a mean is precise. */
+export const LONGER_RUNS = 10;
+
+/** The default maximum number of runs with `untilCi`. */
+export const UNTIL_CI_RUNS_MAX = 1000;
+
+/** The next sample will differ from this one, so the runs or the time that it needs are multiplied by a margin. */
+export const MARGIN = {
+  /** For a count of values that follows from the bound alone. */
+  uniform: 1.1,
+  /** For a count of values that is estimated from the sample. */
+  other: 2,
+  /** For the runs that make a mean precise. */
+  precision: 1.2,
+  /** For the duration of a steady run. */
+  duration: 1.25,
+} as const;
+
+// Intervals and bounds
+
+/**
+ * An interval that counts values beyond a quantile cannot reach past the largest value seen. With fewer runs than this,
+ * the next run may well do so. The interval is then widened to include the one from the runs' own quantiles.
+ */
+export const FEW_RUNS = 10;
+
+export const TAIL = {
+  /** The most histograms of a quantity, which limits the memory. Each covers one run, or an equally sized group of runs. */
+  groupsMax: 1024,
+  /** For this quantile and higher ones, the values beyond the quantile may all come from a few bursts. */
+  highQuantile: 0.9,
+  /** For such a quantile, the least share and number of runs that must have values beyond it. */
+  reachingShare: 0.5,
+  reachingMin: 4,
+  /** This many such runs are enough, however small their share. */
+  reachingEnough: 10,
+  /** A quantile of a measure is reported only if at least this many values lie beyond it. Latencies follow the same rule. */
+  beyondMin: 5,
+} as const;
+
+/** The ends of a quantile's interval are searched in steps of 1 %, up to 50 times below and above the value. */
+export const INTERVAL_GRID = { step: 1.01, reach: 50 } as const;
+
+/** Without a variance, the next run can raise a mean by far more than the runs so far differ. */
+export const HEAVY_TAIL_FACTOR = 1.5;
+
+/** The least operations of a run. With fewer, run sizes vary so much that the mean of the runs' shares is biased. */
+export const RUN_OPERATIONS_MIN = 1000;
+
+/** The least operations or customers for an interval from one run. With fewer, most time windows would be empty. */
+export const OBSERVATIONS_MIN = 200;
+
+/** When quiet time has diluted a bound on the whole run. */
+export const DILUTION = {
+  /** The worst of several windows is somewhat worse than the whole run by chance, so it must miss the bound by this share. */
+  excessMin: 0.2,
+  /** The share of the runs in which the violation must be significant. A fault may hit a vital node in only some runs. */
+  runsShareMin: 0.2,
+} as const;
+
+export const ERROR_BUDGET = {
+  /** The share of the periods that must meet the target, because their mean hides a bad one. */
+  periodsShare: 0.9,
+  /** If less than this share of the error budget is unknown, an open bound is only a close one. */
+  unknownMax: 0.2,
+} as const;
+
+// The steady state
+
+/** Every stock rises while it fills from empty, so this share of a run is not examined. */
+export const BEGINNING = 1 / 3;
+
+/** Runs start with empty queues, which biases their metrics downwards. */
+export const EMPTY_START = {
+  /**
+   * The bias is small compared with the confidence interval if each run lasts this many correlation times, multiplied by the
+   * number of runs. The factor was measured for M/M/1 queues with 10 to 100 runs.
+   */
+  lengthPerRun: 0.75,
+  /** Beyond this many correlation times, the bias is below one percent. */
+  lengthMax: 100,
+  /** A bias below this share is ignored, as it is for runs that are long enough. */
+  biasMax: 0.01,
+  /** A station has filled if it lacks at most this share of its throughput. */
+  missingMax: 0.01,
+  /** From this many runs on, the differences between the runs replace the rough range of a biased metric. */
+  runsForSpread: 5,
+} as const;
+
+/** The length that is recommended for runs that are too short. */
+export const RECOMMENDED = {
+  /** It suffices for quantiles up to this one. */
+  quantile: 0.99,
+  /** The largest factor that an estimate from a short run justifies. */
+  factorMax: 100,
+  /** 100 days, because virtual time ends after 104 days. */
+  durationMax: 100 * 86_400 * SECOND,
+} as const;
+
+/** A measured load confirms a calculated one if it is lower by at most this many standard errors, and this share. */
+export const SHORTFALL = { errors: 3, shareMax: 1 - SATURATED } as const;
+
+/** Standard deviations by which the arrivals at one of many nodes must exceed the mean to count as uneven. */
+export const UNEVEN_MIN = 4;
+
+/** A queue that rejects more than this share of its work is often full. */
+export const REJECTED_MAX = 0.01;
+
+// Hazards
+
+/** A node that runs out of memory. */
+export const KILL = {
+  /** A kill is plausible if the estimate of its probability in one run exceeds this. One kill can start a cascade. */
+  riskMax: 0.001,
+  /** So many runs without a kill show that fewer than 5 % have one, at 95 % confidence, however close the peaks are. */
+  runsWithout: 60,
+  /** The peaks of neighbouring windows are correlated, so this many count as one observation of their spread. */
+  windowsPerObservation: 4,
+} as const;
+
+/** A maximum needs this many pauses in each run, unless the run spans a whole cycle. Other metrics need them in total. */
+export const PAUSES_NEEDED = { perRun: 3, total: 10 } as const;
+
+/** A pause delays work for up to this many times its length, because its backlog must be served. */
+export const PAUSE_BACKLOG_FACTOR = 4;
+
+/** A leak that needs longer than this to fill the limit only causes a warning, because a release will probably end it. */
+export const LEAK_HORIZON_S = 86_400;
+
+/** Every run ends with messages on their way. One counts as stalled if its age is this multiple of the p99 of deliveries. */
+export const STALLED_FACTOR = 2;
+
+// What a result mentions
+
+/** Smaller extensions of a run, as a share of the duration, are not reported: the last operation extends nearly every run. */
+export const EXTENSION_MIN = 0.1;
+
+/** A peak is reported only if it exceeds the mean utilisation by this factor. */
+export const PEAK_FACTOR_MIN = 1.1;

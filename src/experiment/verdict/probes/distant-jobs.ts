@@ -1,0 +1,126 @@
+/**
+ * Tests the scheduled work that no continuation can reach, such as the nightly job of a busy system, by shortening its period.
+ *
+ * A test measures the first start, and ends before the second. Whole-run statistics cannot fail there, because the work has too
+ * large a share of that time.
+ */
+
+import type { Stock } from '../../../analysis/record/stocks.js';
+import type { FollowUp } from '../../../analysis/results/follow-up.js';
+import { roundUp } from '../../../analysis/stats/round-up.js';
+import { type Duration, SECOND } from '../../../kernel/time.js';
+import { isStatistical } from '../../../scenario/expectations/bounded.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { continuing } from '../../run/earlier-runs.js';
+import { schedulesAfter, slowestWorkOf } from '../../run/milestones.js';
+import { withShortened, withTimes } from '../../run/other-times.js';
+import { pathOf } from '../../run/schedules.js';
+import { seedsOf } from '../../run/simulate.js';
+import { GROWTH, LEAD, SEEDS } from '../constants.js';
+import { outcomeOfPeriod } from '../reasons.js';
+import { durationWanted } from '../sample.js';
+import {
+  checking,
+  confirmedMiss,
+  durationFor,
+  type Inquiry,
+  isComplete,
+  isOfWholeRun,
+  isSuspected,
+  type Procedure,
+  precautionReach,
+  type Trial,
+  trialOf,
+} from '../trials.js';
+import { type Findings, missedIn, type Probe } from './findings.js';
+import { laterPeriod } from './later-periods.js';
+
+export const distantJobs: Probe = {
+  applies: ({ scenario }) =>
+    scenario.timing!.isContinued &&
+    scenario.expect.length > 0 &&
+    schedulesAfter(scenario.duration, scenario).length > 0,
+  run: testDistantJobs,
+};
+
+/** Finds nothing if the budget ends before a test has decided. */
+function* testDistantJobs(found: Findings, inquiry: Inquiry): Procedure<Findings> {
+  const { measured, followUp, results } = found;
+  const { scenario, evaluator } = measured;
+  const { models } = inquiry;
+  const unchecked = results.map(({ text }) => text);
+  const reached_s = followUp.continuedTo_s ?? scenario.duration / SECOND;
+  const jobs = schedulesAfter(unchecked.length > 0 ? scenario.duration : reached_s * SECOND, scenario);
+  if (jobs.length === 0) return found;
+  const paths = jobs.map((job) => pathOf(job, scenario));
+  const names = jobs.map(({ group, operation }) => `${operation} of ${group}`);
+  const { seed } = evaluator.runs[0]!;
+  const lead = roundUp(Math.ceil(LEAD * (scenario.duration - scenario.warmUp)));
+  const reach =
+    unchecked.length > 0 ? durationFor(inquiry.workLeft / SEEDS.min, measured) : precautionReach(measured);
+  const shortest = Math.min(...jobs.map(({ period }) => period));
+  const first = Math.min(shortest, roundUp(scenario.duration));
+  const most = Math.min(shortest, Math.max(reach / 2, meetsFault(first, scenario) ? GROWTH * first : 0));
+  for (const period of periodsUpTo(most, first).filter((each) => !meetsFault(each, scenario))) {
+    const variant = laterPeriod(withShortened(scenario, { paths, period }), 2 * period - lead);
+    const trial = yield* trialOf(variant, models, [seed]);
+    if (!isComplete(trial)) break;
+    const test = tested(found, paths, { names, period_s: period / SECOND });
+    const hasEnded = (trial.evaluator.runs[0]!.schedules ?? []).every(
+      (each) => each.period !== period || (each.ended > 0 && each.longest < period - lead),
+    );
+    if (isSuspected(trial)) {
+      // Work that outlasts its period meets its next start, which may break a property that the file's period keeps.
+      const expect = variant.expect.filter(
+        (each) => (!isOfWholeRun(each) || unchecked.includes(each.text)) && (hasEnded || isStatistical(each)),
+      );
+      const firm = yield* trialOf(continuing(trial, checking(variant, expect)), models, [seed]);
+      const missed = yield* confirmedMiss(firm, inquiry);
+      if (missed) return missedIn(missed, test, { heldUntil_s: reached_s });
+    } else if (hasEnded && isOver(trial, period)) {
+      const expect = variant.expect.filter(({ text }) => unchecked.includes(text));
+      if (expect.length === 0) return test;
+      const { isScreening, workLeft } = inquiry;
+      // An expectation about the schedule needs the end of the period.
+      const all = continuing(trial, checking(withTimes(variant, { duration: 2 * period + lead }), expect));
+      const sample = yield* trialOf(all, models, seedsOf(seed, SEEDS.max), { isScreening, workLeft });
+      return { ...test, results: [...sample.evaluator.expectations(), ...results] };
+    }
+  }
+  return found;
+}
+
+/** The periods at these paths no longer count as out of reach. */
+function tested(found: Findings, paths: readonly string[], shortened: FollowUp['shortened'] & {}): Findings {
+  const { notReached = [], ...facts } = found.followUp;
+  const others = notReached.filter(({ name }) => !paths.includes(name));
+  return { ...found, followUp: { ...facts, shortened, ...(others.length > 0 && { notReached: others }) } };
+}
+
+/** The periods to try. Even the largest system gets the first. */
+function periodsUpTo(most: Duration, first: Duration): Duration[] {
+  const next = most < GROWTH * first ? Math.floor(most / first) * first : GROWTH * first;
+  return next > first ? [first, ...periodsUpTo(most, next)] : [first];
+}
+
+/** Whether a test would meet a temporary fault, which the file keeps far from the work. */
+const meetsFault = (period: Duration, { faults }: Scenario): boolean =>
+  faults.some(
+    ({ at, duration, repeats }) =>
+      duration !== undefined && !repeats && at < 2 * period && at + duration >= period,
+  );
+
+/**
+ * Whether the effects of the work have ended too. The period must be long against the slowest work. The work begins in the middle of
+ * the run, and no queue may be longer than before.
+ */
+function isOver(trial: Trial, period: Duration): boolean {
+  const { scenario, evaluator } = trial;
+  const remains = ({ kind, levels, grain }: Stock) =>
+    kind === 'queue' && levels.at(-1)! > grain + Math.max(...levels.slice(0, levels.length / 2));
+  return (
+    period >= GROWTH * slowestWorkOf(scenario) &&
+    !evaluator.steadiness.stocks.all().some(remains) &&
+    outcomeOfPeriod(scenario, evaluator).reasons.every((each) => durationWanted(each, trial) === 0)
+  );
+}

@@ -1,0 +1,382 @@
+/**
+ * Continues one seed beyond the measured period, and checks its newest period of the same length.
+ *
+ * The periods that it passes over are queries of its record.
+ */
+
+import { WHOLE_SYSTEM } from '../../../analysis/cost.js';
+import { windowStep } from '../../../analysis/metrics/windows.js';
+import type { FollowUp } from '../../../analysis/results/follow-up.js';
+import type { Reason } from '../../../analysis/results/reason.js';
+import { roundUp } from '../../../analysis/stats/round-up.js';
+import { greatest } from '../../../kernel/collect.js';
+import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
+import { DAY } from '../../../language/arrivals/daily.js';
+import { isStatistical } from '../../../scenario/expectations/bounded.js';
+import { costsIn } from '../../../scenario/expectations/cost.js';
+import { groupOf } from '../../../scenario/expectations/index.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { Models } from '../../../scenario/source.js';
+import { dailyIn } from '../../../scenario/time-of-day.js';
+import { DURATION_MAX } from '../../../scenario/timing.js';
+import { mayResize } from '../../run/constant-load.js';
+import { continuing } from '../../run/earlier-runs.js';
+import { dueAt, schedulesAfter, slowestWorkOf, timersOf } from '../../run/milestones.js';
+import { unfinishedPlans } from '../../run/model-plans.js';
+import { notContinued, withoutRecurring, withTimes } from '../../run/other-times.js';
+import type { PlannedScenario } from '../../run/run-plan.js';
+import { coverageOf, schedulesOf } from '../../run/schedules.js';
+import { changesOf, endOf, hasLastingLoad, longestCycle } from '../../run/stated-changes.js';
+import { FLOOR, GROWTH, LEAD, SEEDS } from '../constants.js';
+import { isFailure } from '../reasons.js';
+import { repeated, sample } from '../sample.js';
+import { selectsKeyClasses } from '../steadiness/classes.js';
+import { backlogReasons } from '../steadiness/result.js';
+import type { Drift } from '../steadiness/stocks.js';
+import {
+  checking,
+  confirmedMiss,
+  driftsOf,
+  durationFor,
+  type Inquiry,
+  isComplete,
+  isGrowing,
+  isMissed,
+  isOfWholeRun,
+  isSuspected,
+  type Procedure,
+  pendingIn,
+  precautionReach,
+  reasonsOf,
+  requirementsOf,
+  type Trial,
+  trialOf,
+} from '../trials.js';
+import { type Findings, firmReasonsOf, missedIn, type Probe, withFacts } from './findings.js';
+
+/** A reason to go on until `end`. A sign of trouble may use the work that is left, and a precaution only a share of it. */
+interface Need {
+  readonly end: Instant;
+  readonly isPrecaution?: true;
+  /** What the result names if the run cannot go that far. */
+  readonly subject?: NonNullable<FollowUp['notReached']>[number] | undefined;
+}
+
+export const laterPeriods: Probe = {
+  applies: (measured) =>
+    measured.scenario.timing!.isContinued &&
+    (isGrowing(measured) || hasLastingLoad(measured.scenario)) &&
+    (!isComplete(measured) || needsAfter(measured, measured, pendingIn(measured), Infinity).length > 0),
+  run: continueRun,
+};
+
+function* continueRun(found: Findings, inquiry: Inquiry): Procedure<Findings> {
+  const { measured } = found;
+  const { scenario, evaluator } = measured;
+  const { models, isScouting } = inquiry;
+  const seeds = [evaluator.runs[0]!.seed];
+  // A miss needs fresh seeds that run just as far.
+  const work = inquiry.workLeft / SEEDS.min;
+  // Some processes never end, such as an oscillating controller. Their stocks then decide.
+  const followed = new Set<Reason['kind']>();
+  let last = measured;
+  for (let isStopped = false; ;) {
+    const { duration } = last.scenario;
+    const pending = pendingIn(last).filter(({ kind }) => !followed.has(kind));
+    // Even the largest system may double once.
+    const reach = Math.min(
+      DURATION_MAX,
+      Math.max(2 * scenario.duration + longestCycle(scenario), durationFor(work, last)),
+    );
+    const needs = needsAfter(measured, last, pending, reach);
+    const reachable = needs.filter(
+      ({ end, isPrecaution }) => end <= (isPrecaution ? precautionReach(last) : reach),
+    );
+    if (reachable.length === 0 || isStopped) return yield* concluded(found, last, pending, needs, inquiry);
+    const end = Math.min(...reachable.map((each) => each.end));
+    const next = yield* trialOf(continuing(last, laterPeriod(scenario, end)), models, seeds);
+    isStopped = !isComplete(next);
+    const skipped =
+      isStopped || isMissed(next) ? undefined : yield* worstSkipped(scenario, duration, next, models);
+    const suspect = skipped && isSuspected(skipped) ? skipped : next;
+    if ((isStopped || isScouting) && isMissed(suspect))
+      return missedIn(suspect, found, { heldUntil_s: duration / SECOND });
+    if (isStopped) continue;
+    const missed = yield* confirmedMiss(suspect, inquiry);
+    if (missed) {
+      const heldUntil_s = (yield* heldUntil(measured, last, suspect, models)) / SECOND;
+      return missedIn(missed, found, { heldUntil_s, continuedTo_s: next.scenario.duration / SECOND });
+    }
+    for (const each of pending) if (dueAt(each)! <= end) followed.add(each.kind);
+    last = next;
+  }
+}
+
+function needsAfter(measured: Trial, last: Trial, pending: readonly Reason[], reach: Instant): Need[] {
+  const { scenario } = measured;
+  const length = laterLength(scenario);
+  const { duration } = last.scenario;
+  const cycle = longestCycle(scenario);
+  // Equal periods begin at the same point of a cycle.
+  const aligned = (end: number) =>
+    cycle === 0 ? end : scenario.duration + Math.ceil((end - scenario.duration) / cycle) * cycle;
+  const around = (at: number) =>
+    aligned(Math.max(duration + Math.ceil(LEAD * length), at + length - roundUp(Math.ceil(LEAD * length))));
+  // The lengths at which a drift is known are not overshot.
+  const factor =
+    duration < GROWTH * scenario.duration ? Math.ceil((GROWTH * scenario.duration) / duration) : GROWTH;
+  const longer = aligned(duration * Math.max(2, Math.min(factor, Math.floor(reach / duration))));
+  if (!hasLastingLoad(scenario)) return last === measured ? [{ end: longer }] : [];
+  const next = aligned(duration + length);
+  const filledAt = roundUp(Math.ceil(Math.min(...driftsOf(last).map(({ reachedAt }) => reachedAt))));
+  // One short run may dip below saturation by chance, so the mean of the measured runs counts too.
+  const mayBeOverloaded =
+    !hasBacklog(last) &&
+    longer <= Math.min(DAY, durationFor(FLOOR.work, last)) &&
+    [measured, last].some(({ evaluator }) => evaluator.steadiness.stocks.isSaturated());
+  const drifts = isDrifting(measured, last);
+  const unsettled = [
+    ...(mayBeOverloaded ? [longer] : []),
+    ...(drifts ? [longer > reach && filledAt < reach ? around(filledAt) : longer] : []),
+    // The effect of a change may be over before the end of a longer run.
+    ...(last === measured && (!drifts || changesOf(scenario).length > 0) && isUnusual(measured)
+      ? [next]
+      : []),
+    // Some processes state the duration that they need, and the others the time of their effect.
+    ...pending.map((each) => ('needs_s' in each ? Math.max(dueAt(each)!, next) : around(dueAt(each)!))),
+  ].map((end) => ({ end }));
+  if (scenario.expect.length === 0) return unsettled;
+  // Rare slow work causes episodes, which runs that are short against it never see.
+  const long = GROWTH * slowestWorkOf(scenario);
+  const isShort = length < long && duration < FLOOR.seeds * long && scenario.expect.some(isStatistical);
+  const precautions: Need[] = [
+    ...(isShort ? [{ end: longer }] : []),
+    // Any stage of a plan may do harm, so no period is skipped.
+    ...unfinishedPlans(scenario, last.evaluator.runs).map(
+      ({ name, group }): Need => ({
+        end: next,
+        subject: { kind: 'plan', name: `${name} of ${group}` },
+      }),
+    ),
+    ...timersOf(scenario)
+      .filter(({ at }) => at > duration - length / 2)
+      .map(
+        ({ name, at }): Need => ({
+          end: around(at),
+          subject: at < duration ? undefined : { kind: 'timer', name, at_s: at / SECOND },
+        }),
+      ),
+  ];
+  return [
+    ...unsettled,
+    // Work that the file describes is more than a timer, whose expiry may do nothing.
+    ...schedulesAfter(duration, scenario).map(({ period }) => ({ end: around(period) })),
+    ...precautions.map((each): Need => ({ ...each, isPrecaution: true })),
+  ];
+}
+
+/** Whether a queue keeps growing, even one that the expectations leave aside. */
+const hasBacklog = ({ evaluator: { steadiness } }: Trial): boolean =>
+  steadiness.steadiness.kind === 'growing' || steadiness.exempt.length > 0;
+
+/** Whether a stock reaches its limit more than a day after the end of the runs. */
+const isFar = ({ reachedAt }: Drift, { scenario }: Trial): boolean =>
+  reachedAt < Infinity && reachedAt > scenario.duration + DAY;
+
+/** Whether a stock drifts, and it is not yet known where that leads. */
+function isDrifting({ scenario }: Trial, last: Trial): boolean {
+  // After a fault or a resize, a failover or more nodes may yet end an overload.
+  const isPlain = hasBacklog(last) && scenario.faults.length === 0 && !mayResize(scenario);
+  const isKnown = (drift: Drift) =>
+    last.scenario.duration >= GROWTH * (isPlain ? 1 : GROWTH) * scenario.duration &&
+    ((drift.kind === 'queue' && last.evaluator.steadiness.exempt.length > 0) ||
+      (drift.reachedAt === Infinity ? isGrowing(last) : isFar(drift, last)));
+  return !driftsOf(last).every(isKnown);
+}
+
+/** Whether later periods will differ from the measured one, because it ends in a worse state or has only a part of a schedule. */
+function isUnusual({ scenario, evaluator }: Trial): boolean {
+  const { warmUp: from, duration: to, expect } = scenario;
+  const repeating = schedulesOf(scenario).filter(({ period }) => period <= to - from);
+  return (
+    expect.some(isStatistical) &&
+    (!evaluator.steadiness.stocks.isStationary() || coverageOf(repeating, { from, to }).least < 1)
+  );
+}
+
+/** Ends a continuation in which no period has missed. */
+function* concluded(
+  found: Findings,
+  last: Trial,
+  pending: readonly Reason[],
+  needs: readonly Need[],
+  inquiry: Inquiry,
+): Procedure<Findings> {
+  const { scenario } = found.measured;
+  const unsettled = unsettledIn(last, pending);
+  const limits = driftsIn(last)
+    .filter((each) => isFar(each, last))
+    .map(({ group, name, reachedAt }) => ({
+      kind: 'limit' as const,
+      name: `${name} of ${group}`,
+      at_s: reachedAt / SECOND,
+    }));
+  const notReached = [...limits, ...needs.flatMap(({ subject }) => subject ?? [])];
+  const continued = last !== found.measured && { continuedTo_s: last.scenario.duration / SECOND };
+  const pooled = unsettled.length === 0 ? yield* secondHalf(scenario, last, inquiry.models) : undefined;
+  const missed = pooled && (yield* confirmedMiss(pooled, inquiry));
+  if (missed) return missedIn(missed, found, { heldUntil_s: scenario.duration / SECOND, ...continued });
+  let own = withFacts(found, {
+    ...continued,
+    ...(continued && laterCostOf(last)),
+    ...(continued && laterValuesOf(found.measured, last)),
+    ...(notReached.length > 0 && { notReached }),
+  });
+  if (isGrowing(own.measured)) {
+    if (unsettled.some(isFailure))
+      return { ...own, end: { shown: own.measured, reasons: reasonsOf(own.measured, inquiry) } };
+    // The backlog was no overload, so the measured period counts as it is.
+    const plain = yield* repeated(own.measured, notContinued(scenario), inquiry);
+    own = { ...own, measured: yield* sample(plain, inquiry, unsettled.length === 0) };
+  }
+  const reasons = [...unsettled, ...firmReasonsOf(own, inquiry)];
+  return unsettled.length === 0 ? own : { ...own, end: { shown: own.measured, reasons } };
+}
+
+/** The drifts that concern the expectations. */
+const driftsIn = (trial: Trial): readonly Drift[] =>
+  driftsOf(trial).filter(({ kind }) => kind !== 'queue' || !selectsKeyClasses(trial.scenario));
+
+function unsettledIn(last: Trial, pending: readonly Reason[]): readonly Reason[] {
+  const { steadiness } = last.evaluator.steadiness;
+  if (pending.length > 0) return pending;
+  if (steadiness.kind === 'growing' && steadiness.limit === Infinity) return backlogReasons(steadiness);
+  const near = driftsIn(last).find((each) => !isFar(each, last));
+  return near ? [driftReason(near, last.scenario.duration)] : [];
+}
+
+/** The scenario that measures the period which ends at `end`, with the expectations that apply there. */
+export function laterPeriod(scenario: PlannedScenario, end: Instant): PlannedScenario {
+  const { clients } = scenario;
+  const hasEnded = (name: string) =>
+    clients.some((group) => group.name === name && endOf(group, scenario) < end);
+  const expect = requirementsOf(scenario).filter(
+    (each) =>
+      !['recovers', 'rto', 'rpo'].includes(each.kind) &&
+      // A deleted value can return after its clients have ended.
+      (each.kind === 'erasure' || !hasEnded(groupOf(each))) &&
+      !(each.kind === 'cost' && isBilledInCycles(scenario)),
+  );
+  const times = { warmUp: Math.max(scenario.warmUp, end - laterLength(scenario, end)), duration: end };
+  return checking(
+    withTimes(withoutRecurring(scenario), times, { isLater: true, isChosen: undefined, outage: undefined }),
+    expect,
+  );
+}
+
+const isBilledInCycles = (scenario: Scenario): boolean =>
+  schedulesOf(scenario).length + dailyIn(scenario.clients).length > 0;
+
+/** The measured length, rounded up to whole periods of the slowest schedule that fits between the warm-up and `end`. */
+function laterLength(scenario: Scenario, end = scenario.duration): Duration {
+  const periods = schedulesOf(scenario).map((job) => job.period);
+  const period = Math.max(1, ...periods.filter((each) => each <= end - scenario.warmUp));
+  return Math.ceil((scenario.duration - scenario.warmUp) / period) * period;
+}
+
+/**
+ * The run of the worst period that a continuation has passed over since `from`, if failures, a latency or a queue were
+ * twice as high there as in its newest period.
+ */
+function* worstSkipped(
+  scenario: Scenario,
+  from: Instant,
+  next: Trial,
+  models: Models,
+): Procedure<Trial | undefined> {
+  const { warmUp, duration } = next.scenario;
+  const step = windowStep(duration);
+  const first = Math.ceil(from / step);
+  const end = Math.floor(warmUp / step);
+  const peaks = next.evaluator.steadiness.stocks.all().flatMap(({ kind, levels, grain }) => {
+    const peak = Math.max(...levels.slice(first, end));
+    const factor = peak / Math.max(grain, ...levels.slice(end));
+    return kind !== 'use' && factor > 2 ? { factor, at: (levels.indexOf(peak, first) + 0.5) * step } : [];
+  });
+  const worst = greatest(peaks, ({ factor }) => factor);
+  if (worst === undefined || longestCycle(scenario) > 0 || next.scenario.expect.length === 0)
+    return undefined;
+  // The windows of a long run may be longer than a period, which could then miss the peak.
+  const length = Math.max(step, duration - warmUp);
+  const later = laterPeriod(scenario, Math.round(worst.at + length / 2));
+  const period = withTimes(later, { warmUp: Math.min(later.warmUp, Math.round(worst.at - step / 2)) });
+  return yield* trialOf(continuing(next, period), models, [next.evaluator.runs[0]!.seed]);
+}
+
+/** Pools the second half of a long run. Maxima are left out, because they grow with the period. */
+function* secondHalf(scenario: Scenario, last: Trial, models: Models): Procedure<Trial | undefined> {
+  const { duration } = last.scenario;
+  const expect = last.scenario.expect.filter(isOfWholeRun);
+  if (duration <= 2 * scenario.duration || expect.length === 0) return undefined;
+  const half = checking(withTimes(last.scenario, { warmUp: Math.floor(duration / 2) }), expect);
+  return yield* trialOf(continuing(last, half), models, [last.evaluator.runs[0]!.seed]);
+}
+
+/** After a ramp, the measured period costs less than every later one. */
+function laterCostOf({ scenario, evaluator }: Trial): FollowUp {
+  const [laterCost] = costsIn([evaluator.runs[0]!.costs], WHOLE_SYSTEM);
+  const hasChanged = changesOf({ ...scenario, warmUp: 0, faults: [] }).length > 0;
+  return laterCost && hasChanged && !isBilledInCycles(scenario) ? { laterCost } : {};
+}
+
+/** After a lasting change, the time before it dilutes the value of the measured period. */
+function laterValuesOf({ scenario, evaluator }: Trial, last: Trial): FollowUp {
+  const later = last.evaluator.expectations();
+  const laterValues = evaluator.expectations().flatMap(({ text, verdict, metric }) => {
+    const value = later.find((each) => each.text === text && each.verdict !== 'fail')?.metric?.value;
+    if (verdict !== 'pass' || metric?.value == null || value == null) return [];
+    const isWorse =
+      metric.better === 'lower'
+        ? value > (metric.ciHigh ?? metric.value)
+        : value < (metric.ciLow ?? metric.value);
+    return isWorse ? { expectation: text, value } : [];
+  });
+  return laterValues.length > 0 && changesOf(scenario).length > 0 ? { laterValues } : {};
+}
+
+const driftReason = (
+  { group, name, kind, levels, limit, perSecond, reachedAt }: Drift,
+  end: Instant,
+): Reason => ({
+  kind: 'drift',
+  group,
+  resource: name,
+  isQueue: kind === 'queue',
+  level: levels.at(-1)!,
+  rise_per_s: perSecond,
+  at_s: end / SECOND,
+  ...(limit < Infinity && { limit: { level: limit, reached_s: reachedAt / SECOND } }),
+});
+
+/**
+ * The end of the latest period in which the continued seed meets its expectations, as far as a precaution's budget can tell, or 0 if
+ * it misses one in the measured period. A growing backlog hides the values of bounds, so each period is evaluated without its future.
+ */
+function* heldUntil(measured: Trial, last: Trial, failed: Trial, models: Models): Procedure<Instant> {
+  const scenario = notContinued(measured.scenario);
+  function* holdsAt(end: Instant): Procedure<boolean> {
+    const period = continuing(failed, laterPeriod(scenario, end));
+    const trial = yield* trialOf(period, models, [failed.evaluator.runs[0]!.seed]);
+    return isComplete(trial) && !isSuspected(trial);
+  }
+  if ((hasBacklog(measured) || isSuspected(measured)) && !(yield* holdsAt(scenario.duration))) return 0;
+  let low = (hasBacklog(last) ? measured : last).scenario.duration;
+  let high = failed.scenario.duration;
+  for (let left = precautionReach(failed); left >= high && high - low > (LEAD * high) / 2; left -= high) {
+    const middle = roundUp(Math.ceil((low + high) / 2));
+    if (middle >= high) break;
+    if (yield* holdsAt(middle)) low = middle;
+    else high = middle;
+  }
+  return low;
+}

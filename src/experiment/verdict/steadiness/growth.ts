@@ -1,0 +1,141 @@
+/** Finds the queues of an overload: those that rise by more than a random walk, or whose stated load is at least 100 %. */
+
+import { stationKey } from '../../../analysis/metrics/station.js';
+import { windowStep } from '../../../analysis/metrics/windows.js';
+import type { Stock } from '../../../analysis/record/stocks.js';
+import { isOverload, RISE_MIN } from '../../../analysis/stats/drift.js';
+import { mean } from '../../../analysis/stats/interval.js';
+import { greatest, median, sumOf } from '../../../kernel/collect.js';
+import { SECOND } from '../../../kernel/time.js';
+import { upstreamOf } from '../../../scenario/called-groups.js';
+import { dailyIn } from '../../../scenario/time-of-day.js';
+import { dayOf } from '../../../scenario/timing.js';
+import { isInstant } from '../../../sim/faults/index.js';
+import { changesOf, hasLastingLoad } from '../../run/stated-changes.js';
+import { queuesBefore } from '../hazards/index.js';
+import { type AtGuard, type Observed, usedStations } from './observations.js';
+import { confirmedSaturation, isOverloaded, type StationSums } from './station.js';
+import type { Backlog } from './types.js';
+
+/** Lists the growing queues, the fastest first. There are none if a change is still to come. */
+export function findGrowth(observed: Observed): readonly Backlog[] {
+  const { scenario, stocks, stations, loads, runs } = observed;
+  const { timing, duration } = scenario;
+  if (timing?.isContinued === false || changesOf(scenario).some((at) => at > duration)) return [];
+  if (observed.atGuard) return hasLastingLoad(scenario) ? growthUntilGuard(observed, observed.atGuard) : [];
+  if (!hasLastingLoad(scenario)) return stalledQueues(observed);
+  const queues = stocks.all().filter(({ kind }) => kind === 'queue');
+  const certain = usedStations(observed).flatMap(
+    (station) => saturatedQueue(observed, station, queues) ?? [],
+  );
+  const drifts = stocks.drifts();
+  const grows = (queue: Stock) => {
+    const { group, name } = queue;
+    // Arithmetic is exact where the file states the load of a station.
+    if (loads.get(group)?.bounded || loads.get(group)?.load !== undefined) return false;
+    if (observed.isClosed && queue.limit < Infinity) return false;
+    const isDrifting = drifts.some(
+      (each) => each.kind === 'queue' && each.group === group && each.name === name,
+    );
+    const samples = observed.samples.filter((each) => each.group === group && each.name === name);
+    const { nodes } = stations.get(stationKey(group, name)) ?? {};
+    return (
+      isDrifting &&
+      samples.length > 0 &&
+      isOverload(stocks.examined(queue), runs, nodes, samples.map(stocks.examined))
+    );
+  };
+  return queues
+    .filter((queue) => certain.includes(queue) || grows(queue))
+    .map((queue) => backlogOf(observed, queue, certain.includes(queue)))
+    .sort((a, b) => b.perSecond - a.perSecond);
+}
+
+/** A run that a guard has stopped shows no trend. Its longest unlimited queue grows if arithmetic overloads what it waits for. */
+function growthUntilGuard({ scenario, loads }: Observed, { queues, endedAt }: AtGuard): Backlog[] {
+  const overloaded = [...loads].flatMap(([group, { load, bounded, seemsOverloaded }]) =>
+    !bounded && (load ? isOverloaded(load) : seemsOverloaded?.())
+      ? [group, ...upstreamOf(scenario, group), ...queuesBefore(scenario, group)]
+      : [],
+  );
+  const longest = greatest(
+    queues.filter(({ group, limit }) => limit === Infinity && overloaded.includes(group)),
+    ({ levels }) => levels.at(-1)!,
+  );
+  const to = longest?.levels.at(-1) ?? 0;
+  if (longest === undefined || to <= RISE_MIN) return [];
+  // The level is the mean of the last period.
+  const perSecond =
+    (to * SECOND) / mean([(longest.levels.length - 1) * windowStep(scenario.duration), endedAt]);
+  return [
+    { of: longest.group, resource: longest.name, from: 0, to, perSecond, limit: Infinity, certain: true },
+  ];
+}
+
+/** A load that ends must drain. These resources are busy in the last third of the runs, without a fault, and complete nothing. */
+function stalledQueues({ scenario: { duration, faults }, resources, stations, runs }: Observed): Backlog[] {
+  const step = windowStep(duration);
+  const start = (2 * duration) / 3;
+  if (faults.some((each) => each.at + (each.duration ?? (isInstant(each.action) ? 0 : Infinity)) > start))
+    return [];
+  // Only meters count their completions in each window.
+  return [...resources].flatMap(([key, { group, name, windows }]) => {
+    const late = stations.has(key) ? [] : windows.slice(Math.ceil(start / step), Math.floor(duration / step));
+    const level = sumOf(late, ({ waiting }) => waiting) / (late.length * step * runs);
+    return level >= 1 && late.some(({ busy }) => busy) && !late.some(({ completed }) => completed)
+      ? { of: group, resource: name, from: level, to: level, perSecond: 0, limit: Infinity, certain: false }
+      : [];
+  });
+}
+
+/** The queue that must grow because the rates in the scenario saturate this station, if there is one. */
+function saturatedQueue(
+  { loads, resources, scenario }: Observed,
+  station: StationSums,
+  queues: readonly Stock[],
+): Stock | undefined {
+  const stated = loads.get(station.group);
+  if (stated === undefined || stated.bounded) return undefined;
+  if (stated.load !== undefined)
+    return isOverloaded(stated.load) ? queues.find(({ group }) => group === station.group) : undefined;
+  const saturation = confirmedSaturation(station, stated);
+  if (saturation === undefined || [...resources.values()].some(({ rejected }) => rejected > 0))
+    return undefined;
+  // The backlog may form at a resource that is held meanwhile, or at the broker in front of the consumers.
+  const groups = [station, ...saturation.holders].flatMap(({ group }) => [
+    group,
+    ...queuesBefore(scenario, group),
+  ]);
+  if (
+    [...resources.values()].some(({ group, queueLimit }) => groups.includes(group) && queueLimit < Infinity)
+  )
+    return undefined;
+  const longest = greatest(
+    queues.filter(({ group }) => groups.includes(group)),
+    ({ levels }) => sumOf(levels),
+  );
+  // With regular arrivals, only the runs show whether the work is regular enough to keep up.
+  const staysQueued = longest && median(longest.levels) > RISE_MIN;
+  return saturation.mustQueue || staysQueued ? longest : undefined;
+}
+
+function backlogOf({ scenario, stocks }: Observed, queue: Stock, certain: boolean): Backlog {
+  const examined = stocks.examined(queue);
+  const levels = examined.length > 0 ? examined : queue.levels;
+  const from = mean(levels.slice(0, 2));
+  const to = mean(levels.slice(-2));
+  const isAtPeak =
+    scenario.plan?.isHeldAtPeak ??
+    (dayOf(scenario) === undefined && dailyIn(scenario.clients).some(({ peak }) => peak > 1));
+  const perSecond = ((to - from) * SECOND) / ((levels.length - 2) * windowStep(scenario.duration));
+  return {
+    of: queue.group,
+    resource: queue.name,
+    from,
+    to,
+    perSecond,
+    limit: queue.limit,
+    certain,
+    isAtPeak,
+  };
+}
