@@ -3,14 +3,14 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import type { RunRecord } from '../../src/analysis/run-record.js';
-import { continuing, withEarlier } from '../../src/experiment/run/earlier.js';
+import { continuing, withEarlier } from '../../src/experiment/run/earlier-runs.js';
+import { withTimes } from '../../src/experiment/run/other-times.js';
 import { preparedAt } from '../../src/experiment/run/simulate/preparation.js';
 import { Run, simulate } from '../../src/experiment/run/simulate.js';
 import { metricsOfRun } from '../../src/experiment/run/summary.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import type { AnyModel } from '../../src/model/model.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
-import { withTimes } from '../../src/scenario/timing.js';
 import { QUESTIONS, textOf as questionText } from '../corpus/questions.js';
 import { chartNames } from '../support/charts.js';
 import { effort } from '../support/effort.js';

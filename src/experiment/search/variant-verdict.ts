@@ -4,12 +4,12 @@ import type { RunPeriod } from '../../analysis/results/follow-up.js';
 import type { Result } from '../../analysis/results/result.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { notContinued, withTimes } from '../../scenario/timing.js';
-import { seedsWithin } from '../evaluate/budget.js';
-import { outcomeOfPeriod } from '../evaluate/reasons.js';
 import type { Point } from '../run/job.js';
+import { notContinued, withTimes } from '../run/other-times.js';
 import type { Runner } from '../run/runs.js';
-import { hasOpenTimes } from '../verdict/horizon.js';
+import { seedsWithin } from '../verdict/budget.js';
+import { outcomeOfPeriod } from '../verdict/reasons.js';
+import { hasOpenTimes } from '../verdict/times/horizon.js';
 import { costOf, type Trial } from '../verdict/trials.js';
 import { runProcedure } from '../verdict/variants.js';
 import { type Decision, decide, decided, type Question } from '../verdict/verdict.js';
@@ -23,11 +23,11 @@ export const withVariedFaultsPinned = (scenario: Scenario, varied: readonly stri
 /** Gives a scenario that states no duration the period that was chosen for one of its variants. */
 export const withPeriod = (scenario: Scenario, period: RunPeriod | undefined): Scenario =>
   hasOpenTimes(scenario) && period
-    ? withTimes(
-        scenario,
-        { warmUp: Math.round(period.warmUp_s * SECOND), duration: Math.round(period.duration_s * SECOND) },
-        { open: [] },
-      )
+    ? withTimes(scenario, {
+        warmUp: Math.round(period.warmUp_s * SECOND),
+        duration: Math.round(period.duration_s * SECOND),
+        open: [],
+      })
     : scenario;
 
 /**

@@ -18,35 +18,37 @@ import { type Expectation, isMetric, withoutWindow } from '../../scenario/expect
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { DURATION_MAX } from '../../scenario/timing.js';
-import { scaleOf } from '../evaluate/bounds/finding.js';
-import { ALLOWANCE, ceilingOf, SEEDS, seedsWithin, workOf } from '../evaluate/budget.js';
-import { createEvaluator, type Evaluator, type EvaluatorOptions } from '../evaluate/evaluator.js';
-import { type Outcome, outcomeOf, outcomeOfPeriod, verdictOfReason } from '../evaluate/reasons.js';
-import type { Drift } from '../evaluate/stocks.js';
 import { theoryOf } from '../predict/theory.js';
 import { hasConstantLoad } from '../run/constant-load.js';
-import { changesOf } from '../run/course.js';
-import { unsettledReasons } from '../run/hazards/index.js';
 import type { Collector } from '../run/job.js';
 import { dueAt } from '../run/milestones.js';
+import type { PlannedScenario } from '../run/run-plan.js';
 import { seedAt } from '../run/seeds.js';
 import { seedsOf } from '../run/simulate.js';
+import { changesOf } from '../run/stated-changes.js';
 import type { RunSummary } from '../run/summary.js';
+import { scaleOf } from './bounds/finding.js';
+import { ceilingOf, seedsWithin, workOf } from './budget.js';
+import { ALLOWANCE, FRESH_FROM, SEEDS } from './constants.js';
+import { createEvaluator, type Evaluator, type EvaluatorOptions } from './evaluator.js';
+import { unsettledReasons } from './hazards/index.js';
+import { type Outcome, outcomeOf, outcomeOfPeriod, verdictOfReason } from './reasons.js';
+import type { Drift } from './steadiness/stocks.js';
 
 /** The driver passes the runs of these seeds to the collector, until it has as many as it wants. */
 export interface Request {
-  readonly scenario: Scenario;
+  readonly scenario: PlannedScenario;
   readonly seeds: readonly string[];
   readonly collector: Collector;
   /** Single runs that will probably be requested next. A driver may begin them on idle cores. */
-  readonly upcoming?: readonly { readonly scenario: Scenario; readonly seed: string }[];
+  readonly upcoming?: readonly { readonly scenario: PlannedScenario; readonly seed: string }[];
 }
 
 export type Procedure<T> = Generator<Request, T, void>;
 
 /** A scenario with its runs. */
 export interface Trial {
-  readonly scenario: Scenario;
+  readonly scenario: PlannedScenario;
   readonly evaluator: Evaluator;
 }
 
@@ -80,7 +82,13 @@ export const reasonsOf = ({ scenario, evaluator }: Trial, { isApart }: Question)
 /** Whether a bound is on a statistic that more time only makes more precise. */
 export const isOfWholeRun = (bound: Expectation): boolean => isMetric(bound) && !boundedBy(bound)!.isMaximum;
 
-export interface Question {
+/** What the runs are for, as far as that decides their length. */
+export interface Purpose {
+  /** Set for a value of a search, which steps outward if runs near saturation are too short for a verdict. */
+  readonly isSearched?: boolean;
+}
+
+export interface Question extends Purpose {
   /** The scenario as it was parsed, before any times were chosen. */
   readonly scenario: Scenario;
   readonly models: Models;
@@ -139,7 +147,7 @@ export const isComplete = ({ evaluator: { runs, lost } }: Trial): boolean =>
 
 /** Runs all seeds or, with `stopping`, as many as the stopping rule asks for. */
 export function* trialOf(
-  scenario: Scenario,
+  scenario: PlannedScenario,
   models: Models,
   seeds: readonly string[],
   stopping?: EvaluatorOptions,
@@ -210,9 +218,6 @@ export const suspicionsOf = (trial: Trial): ReturnType<typeof missesOf> => misse
 
 export const isSuspected = (trial: Trial): boolean => isEvidence(trial) && suspicionsOf(trial).size > 0;
 
-/** No experiment reaches this seed by its stopping rule. */
-const FRESH_FROM = 1000;
-
 /** Tests what one run has missed on fresh seeds, by the usual stopping rule. A violation of safety needs no second run. */
 export function* confirm(
   suspect: Trial,
@@ -238,7 +243,7 @@ export function* confirmedMiss(suspect: Trial, inquiry: Inquiry): Procedure<Tria
 }
 
 /** The scenario with only these expectations. Observed rules stay, because they excuse their violations. */
-export const checking = (scenario: Scenario, expect: readonly Expectation[]): Scenario => ({
+export const checking = (scenario: PlannedScenario, expect: readonly Expectation[]): PlannedScenario => ({
   ...scenario,
   expect,
   observe: scenario.observe.filter(({ kind }) => kind === 'invariant'),

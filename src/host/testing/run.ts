@@ -1,15 +1,16 @@
 /** Runs scenarios for tests, and returns records for matchers. */
 
 import type { RunRecord } from '../../analysis/run-record.js';
-import { SEEDS } from '../../experiment/evaluate/budget.js';
-import { createEvaluator, type Evaluator } from '../../experiment/evaluate/evaluator.js';
-import { addsRuns } from '../../experiment/evaluate/stopping.js';
 import { theoryOf } from '../../experiment/predict/theory.js';
 import type { FinishedRun } from '../../experiment/run/job.js';
+import { withoutPlan } from '../../experiment/run/run-plan.js';
 import { seedsOf, simulate } from '../../experiment/run/simulate.js';
 import { withWarmUp } from '../../experiment/run/warm-up.js';
 import { evaluateRecord, runProcedureHere } from '../../experiment/run-one.js';
-import { chooseTimes } from '../../experiment/verdict/horizon.js';
+import { SEEDS } from '../../experiment/verdict/constants.js';
+import { createEvaluator, type Evaluator } from '../../experiment/verdict/evaluator.js';
+import { addsRuns } from '../../experiment/verdict/stopping.js';
+import { chooseTimes } from '../../experiment/verdict/times/horizon.js';
 import type { Question } from '../../experiment/verdict/verdict.js';
 import { cached } from '../../kernel/cached.js';
 import { withHuntDefaults } from '../../scenario/defaults/apply.js';
@@ -95,7 +96,7 @@ function* runAll(what: Runnable, parts: Parts, seeds: readonly string[]): Iterab
   const { models, file, settings } = what;
   const own = Object.keys(parts).length === 0;
   if (own && what.missing !== undefined) throw what.missing;
-  const stated = own ? withChosenTimes(what) : withHuntDefaults(what.scenario);
+  const stated = own ? withChosenTimes(what) : withHuntDefaults(withoutPlan(what.scenario));
   const scenario = withWarmUp({ ...stated, ...parts }, models, seeds);
   // If parts of the scenario were replaced, the file is omitted, because no command could reproduce the run from it.
   const origin = own && file !== undefined ? { file, settings: settings ?? [] } : {};

@@ -5,12 +5,12 @@ import { isViolated } from '../../../analysis/results/subject.js';
 import type { SizingResult } from '../../../analysis/results/sweep.js';
 import { firstFew } from '../../../kernel/text.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { GROWTH } from '../../evaluate/budget.js';
 import { createBench } from '../../explain/interventions/bench.js';
 import { confirmBottleneck } from '../../explain/interventions/bottleneck.js';
 import { addsCapacity, type Candidate } from '../../explain/interventions/candidate.js';
 import { candidatesOf } from '../../explain/interventions/candidates.js';
 import type { Runner } from '../../run/runs.js';
+import { GROWTH } from '../../verdict/constants.js';
 import { costOf, isGrowing } from '../../verdict/trials.js';
 import type { SizeEvaluation } from './evaluate.js';
 import { PRECISION } from './find.js';
@@ -42,7 +42,7 @@ export async function bottleneckOf(
     // Other expectations, such as a recovery, may be invalid without the faults.
     ...(hasPass || texts.length === 0 ? [] : [{ path: 'expect', value: JSON.stringify(texts) }]),
   ];
-  const shown = hasPass && times.length === 0 && timed.timing?.isChosen ? timed : undefined;
+  const shown = hasPass && times.length === 0 && timed.plan?.isChosen ? timed : undefined;
   const bench = createBench({ source, settings }, 'confirming the bottleneck', runner, shown);
   const { scenario } = bench.load([]) ?? {};
   if (scenario === undefined) return {};

@@ -4,12 +4,13 @@ import { isCloseCall } from '../../../analysis/results/reason-kinds.js';
 import type { ByEffort } from '../../../analysis/stats/crossing/fit.js';
 import { sumOf } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { CLOSE_SHARE } from '../../evaluate/boundary.js';
-import { ALLOWANCE, ceilingOf, FLOOR, RUN_OVERHEAD, SEEDS, workOf } from '../../evaluate/budget.js';
-import type { StatedQueue } from '../../evaluate/steadiness/station.js';
+import type { StatedQueue } from '../../predict/stated-queue.js';
+import { withPlan } from '../../run/run-plan.js';
 import type { Budget } from '../../run/runs.js';
 import { needsPilots } from '../../run/warm-up.js';
-import { hasOpenTimes } from '../../verdict/horizon.js';
+import { ceilingOf, workOf } from '../../verdict/budget.js';
+import { ALLOWANCE, CLOSE_SHARE, FLOOR, RUN_OVERHEAD, SEEDS } from '../../verdict/constants.js';
+import { hasOpenTimes } from '../../verdict/times/horizon.js';
 import { costOf, isComplete, seedsForPass, type Trial } from '../../verdict/trials.js';
 import { type Decide, decideValue, isProvisional } from './decide.js';
 import type { SizeEvaluator } from './evaluate.js';
@@ -87,7 +88,7 @@ export async function* evidenceFor(
   };
   // Pilot runs must reach their end.
   if (state.isCostly && !needsPilots(stated) && !hasOpenTimes(stated)) {
-    const first = await createSample({ ...stated, stopsIfHopeless: HOPELESS }, position, options)(1);
+    const first = await createSample(withPlan(stated, { stopsIfHopeless: HOPELESS }), position, options)(1);
     if (first && !isComplete(first.evaluation().trial)) yield testedOf(first.evaluation(), false);
   }
   const extend = createSample(stated, position, options);
