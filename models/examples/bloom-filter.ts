@@ -1,6 +1,6 @@
 /** Removes duplicate keys with the Bloom filter of the kit, and compares its answers with an exact set. */
 import { change, count, type Model, type Request, ratio, share, withChanges } from '../../src/model/index.js';
-import { bloom, hashOf } from '../kit/partitioners/index.js';
+import { bloom, hashOf } from '../kit/index.js';
 
 const definitions = {
   expectedKeys: count(10_000, 'Number of distinct keys for which the filter is sized', {

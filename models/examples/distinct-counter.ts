@@ -1,11 +1,21 @@
 /** Counts the distinct keys of each window with the HyperLogLog of the kit, and compares the estimate with an exact set. */
-import { type Context, change, count, type Model, type Request, withChanges } from '../../src/model/index.js';
-import { shared } from '../kit/params.js';
-import { hashOf, hyperLogLog } from '../kit/partitioners/index.js';
+import {
+  type Context,
+  change,
+  count,
+  duration,
+  type Model,
+  type Request,
+  withChanges,
+} from '../../src/model/index.js';
+import { hashOf, hyperLogLog } from '../kit/index.js';
 
 const definitions = {
   precision: count(14, 'The sketch has 2 to the power of this number of registers', { min: 4, max: 18 }),
-  window: shared.window('1s', 'Each window has a new sketch'),
+  window: duration(
+    '1s',
+    'Length of the time window in which requests are counted. Each window has a new sketch',
+  ),
 };
 
 const params = withChanges(definitions, { precision: change.more('errors'), window: [] });

@@ -4,8 +4,7 @@
  * The handler is a generator. If the profile call fails, the request fails. If only the recommendations call fails, the
  * response is degraded.
  */
-import { change, defineModel, delay, nodes, scalable, withChanges } from '../../src/model/index.js';
-import { shared } from '../kit/params.js';
+import { change, defineModel, delay, duration, nodes, scalable, withChanges } from '../../src/model/index.js';
 
 export const frontend = defineModel({
   name: 'examples/frontend',
@@ -17,7 +16,7 @@ export const frontend = defineModel({
     {
       profiles: nodes('Node group of the user profile service'),
       recommendations: nodes('Node group of the recommendation service'),
-      timeout: shared.timeout('50ms'),
+      timeout: duration('50ms', 'Maximum time to wait for the response to a request'),
       render: delay('exponential(1ms)', 'Time to assemble the response'),
     },
     {

@@ -3,16 +3,27 @@
  *
  * With exponential service and Poisson arrivals it is the M/M/c queue.
  */
-import { change, demand, type Model, type Request, scalable, withChanges } from '../../src/model/index.js';
-import { shared } from '../kit/params.js';
+import {
+  change,
+  count,
+  delay,
+  demand,
+  flag,
+  type Model,
+  type Request,
+  scalable,
+  withChanges,
+} from '../../src/model/index.js';
 
 const definitions = {
-  servers: shared.servers(1),
-  service: shared.service('exponential(1ms)'),
-  queueLimit: shared.queueLimit(1_000_000, 'Requests that arrive at a full queue are rejected', {
-    unlimited: false,
-  }),
-  reply: shared.reply(),
+  servers: count(1, 'Number of servers, each of which serves one request at a time', { min: 1 }),
+  service: delay('exponential(1ms)', 'Service time of a request'),
+  queueLimit: count(
+    1_000_000,
+    'Maximum number of requests that can wait in the queue. Requests that arrive at a full queue are rejected',
+    { min: 0 },
+  ),
+  reply: flag(true, 'Whether the sender receives a response'),
 };
 
 const params = withChanges(definitions, {

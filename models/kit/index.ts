@@ -19,7 +19,6 @@ export {
   loadsOf,
   member,
   mergeRange,
-  mix32,
   movementOf,
   ownersOf,
   partitionerOf,

@@ -55,11 +55,12 @@ const forbid = (name: string, from: Paths, to: Paths) => ({ name, from, to });
 const within = (folders: readonly string[]) => folders.map((folder) => `^${folder}(/|$)`);
 const MODEL_API = ['src/model/index.ts', 'models/(kit|clocks)', 'models/[^/]+/api.ts', 'models/$1'];
 const LOWERING_API = ['src/sim/compiled/index.ts', 'models/messaging/compiled/watchers.ts'];
-const PLUGIN_API = [
-  'src/plugin.ts',
-  'src/analysis/stats/theory.ts',
-  '(src/analysis|reports/charts)/toolkit.ts',
-];
+const PLUGIN_API = ['src/plugin.ts', 'src/analysis/stats/theory.ts', 'reports/charts/toolkit.ts'];
+const PRIVATE_API = 'src/plugin-private.ts';
+const PUBLISHED = ['src/model/index.ts', 'models/kit/index.ts', 'models/[^/]+/api.ts', ...PLUGIN_API];
+
+/** The step and the fault that docs/how-to/add-a-family.md tells users to copy, and the files that they import. */
+const TEMPLATES = 'plugin/(publish|respond|headers).ts|contract.ts|http-head.ts';
 
 const RULES = [
   ...Object.entries(MAY_IMPORT).map(([folder, others]) =>
@@ -81,7 +82,7 @@ const RULES = [
       pathNot: within(['src/sim/(faults|workload)', 'src/experiment/run/hazards/index.ts']),
     },
   ),
-  // Built-in families use the same APIs as those of users.
+  // Built-in families use the same APIs as those of users, and their plugins one more.
   forbid(
     'models',
     { path: '^models/([^/]+)/', pathNot: ['/(plugin/|compiled/|family.ts|eviction/|partitioners/)'] },
@@ -90,12 +91,17 @@ const RULES = [
   forbid(
     'plugins',
     { path: '^models/([^/]+)/(plugin/|family.ts)' },
-    { path: OURS, pathNot: within([...MODEL_API, ...PLUGIN_API]) },
+    { path: OURS, pathNot: within([...MODEL_API, ...PLUGIN_API, PRIVATE_API]) },
   ),
   forbid(
     'lowerings',
     { path: '^models/([^/]+)/compiled/' },
     { path: OURS, pathNot: within([...MODEL_API, ...LOWERING_API]) },
+  ),
+  forbid('private', { path: '^(src|reports)/' }, { path: `^${PRIVATE_API}` }),
+  // What users copy needs only the package.
+  ...['^models/(examples)/', `^models/(messaging|caching)/(${TEMPLATES})`].map((path) =>
+    forbid('copied', { path }, { path: OURS, pathNot: within([...PUBLISHED, 'models/$1']) }),
   ),
   forbid('node-only-in-host', { path: OURS, pathNot: ['^src/host/', '^reports/pages/'] }, { path: '^node:' }),
 ];
@@ -161,6 +167,12 @@ test.each([
   ['verdicts', 'src/experiment/verdict/x.ts', "import '../run/hazards/memory.js';"],
   ['verdicts', 'src/experiment/evaluate/x.ts', "import '../../model/extensions.js';"],
   ['models', 'models/caching/x.ts', "export * from '../traffic/family.js';"],
+  ['models', 'models/caching/x.ts', "import { put } from '../../src/plugin-private.js';"],
+  ['plugins', 'models/caching/plugin/x.ts', "import { put } from '../../../src/kernel/collect.js';"],
+  ['private', 'src/plugin.ts', "export { put } from './plugin-private.js';"],
+  ['copied', 'models/examples/x.ts', "import { shared } from '../kit/params.js';"],
+  ['copied', 'models/examples/plugin/x.ts', "import { put } from '../../../src/plugin-private.js';"],
+  ['copied', 'models/caching/plugin/respond.ts', "import { put } from '../../../src/plugin-private.js';"],
 ])('the rule %s rejects %s with %s', (rule, file, text) => {
   expect(violationsOf(new Map([[file, importsOf(file, text)]])).join()).toContain(`${rule}: ${file}`);
 });

@@ -3,13 +3,31 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { exportsOf, publicNames } from '../reference/public-names.mjs';
-import { ROOT } from '../support/repository.js';
+import { filesIn, ROOT } from '../support/repository.js';
 
 const read = (path: string) => readFileSync(`${ROOT}/${path}`, 'utf8');
 const { scripts, dependencies } = JSON.parse(read('package.json'));
 
 test('the public names equal the committed list (run npm run docs)', () => {
   expect(publicNames()).toEqual(read('test/golden/public-names.txt').trimEnd().split('\n'));
+});
+
+test('the plugin API publishes no name of the private entry point', () => {
+  const published = publicNames().filter((line) => line.startsWith('foretell/plugin'));
+  const hidden = exportsOf(read('src/plugin-private.ts'));
+  expect(hidden).toEqual(expect.arrayContaining(['put', 'sumOf']));
+  expect(published.filter((line) => hidden.includes(line.split(' ')[1]))).toEqual([]);
+});
+
+test('every name that the documents and examples import from the package is public', () => {
+  const imported = filesIn()
+    .filter((file) => /^(README|docs\/|skills\/|scenarios\/|models\/).*\.(md|m?js|ts)$/.test(file))
+    .flatMap((file) => [...read(file).matchAll(/import (?:type )?\{([^}]*)\} from '(foretell[^']*)'/g)])
+    .flatMap(([, list, entry]) =>
+      list!.match(/(?<!as )\b(?!type |as )\w+/g)!.map((name) => `${entry} ${name}`),
+    );
+  expect(imported).toContain('foretell/plugin defineFamily');
+  expect(new Set(imported).difference(new Set(publicNames()))).toEqual(new Set());
 });
 
 test('every form of export is listed, and export * is refused', () => {

@@ -1,5 +1,5 @@
 /** A fault that makes nodes receive no messages while they can still send. */
-import { defineKeyword, generateTargets, hitsNodes, ids, type OnNodes } from '../../src/plugin.js';
+import { defineKeyword, generateTargets, hitsNodes, type OnNodes } from '../../src/plugin.js';
 
 interface Deaf extends OnNodes {
   readonly kind: 'deaf';
@@ -14,7 +14,7 @@ export default defineKeyword(
     hits: 'The nodes that receive no messages.',
     canHit: () => true,
     hit({ network }, nodes) {
-      const hit = new Set(ids(nodes));
+      const hit = new Set(nodes.map(({ id }) => id));
       const rule = {
         action: 'drop' as const,
         blocks: (_: number, to: number) => hit.has(to),
@@ -23,7 +23,7 @@ export default defineKeyword(
       };
       network.rules.push(rule);
       return {
-        nodes: ids(nodes),
+        nodes: nodes.map(({ id }) => id),
         unit: 'messages not heard',
         affected: () => rule.affected,
         end: () => network.lift(rule),

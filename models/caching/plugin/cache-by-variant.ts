@@ -1,16 +1,16 @@
 /** Charts a cache's hit ratio, the load on its store and the clients' results over time, with one column per variant. */
 
+import { frame } from '../../../reports/charts/toolkit.js';
+import type { FamilyChart, SweepResult } from '../../../src/plugin.js';
 import {
-  frame,
   highest,
+  listed,
   notDrawn,
   number,
   quantity,
   variantsOf,
   windowStep,
-} from '../../../reports/charts/toolkit.js';
-import { listed } from '../../../src/analysis/toolkit.js';
-import type { FamilyChart, SweepResult } from '../../../src/plugin.js';
+} from '../../../src/plugin-private.js';
 import { cacheData } from './cache-data.js';
 import { type CacheVariant, cacheGrid, isFailing, measuredOf } from './cache-grid.js';
 

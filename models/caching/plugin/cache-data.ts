@@ -1,27 +1,27 @@
 /** Collects time series for the cache charts: hits, fetches, the load on the store, and client latency. */
 
-import {
-  countOf,
-  finiteCountOf,
-  type Metrics,
-  maxOf,
-  measureQuantile,
-  type OperationStats,
-  wholeWindows,
-  windowsOf,
-} from '../../../src/analysis/toolkit.js';
 import { MILLISECOND, SECOND } from '../../../src/model/index.js';
 import {
-  allSteps,
   defineDataset,
+  type MeasureRecord,
+  type Metrics,
+  type NodeGroup,
+  type OperationStats,
+  type Scenario,
+} from '../../../src/plugin.js';
+import {
+  allSteps,
+  countOf,
+  finiteCountOf,
   greatest,
   groupsCalled,
   groupsCalledBy,
-  type MeasureRecord,
-  type NodeGroup,
-  type Scenario,
+  maxOf,
+  measureQuantile,
   sumOf,
-} from '../../../src/plugin.js';
+  wholeWindows,
+  windowsOf,
+} from '../../../src/plugin-private.js';
 import { type CacheOverTime, cacheOverTime as definition } from './cache-definition.js';
 
 /** The data that is kept from each run. */

@@ -1,7 +1,13 @@
 /** The result schema for a cache's metrics over time. */
 
-import type { TypeOf } from '../../../src/analysis/toolkit.js';
-import { list, number, numberOrNull, record, text } from '../../../src/analysis/toolkit.js';
+import {
+  list,
+  numberDefinition as number,
+  numberOrNull,
+  record,
+  type TypeOf,
+  text,
+} from '../../../src/plugin-private.js';
 
 export const cacheOverTime = record(
   'Time series for the first cache in the scenario, its backing store and its clients.',

@@ -1,5 +1,6 @@
 /** Draws the panels of the cache charts: one row per metric over time, and one column per variant. */
 
+import type { ExpectationResult, Spec } from '../../../src/plugin.js';
 import {
   boundLine,
   boundOn,
@@ -12,13 +13,13 @@ import {
   OKABE_ITO,
   outlinedTextsAt,
   quantity,
+  type Span,
   tidy,
   timeAxis,
   WIDTH,
   windowStep,
   wrap,
-} from '../../../reports/charts/toolkit.js';
-import type { ExpectationResult, Span, Spec } from '../../../src/plugin.js';
+} from '../../../src/plugin-private.js';
 import type { CacheOverTime } from './cache-definition.js';
 
 /** The name of the hit ratio in the rows of a result. */

@@ -1,7 +1,8 @@
 /** Charts a cache's hit ratio against a swept number, with one curve per eviction policy and one panel per variant. */
 
 import { defineSweepChart } from '../../../reports/charts/toolkit.js';
-import { type SweepPoint, sumOf } from '../../../src/plugin.js';
+import type { SweepPoint } from '../../../src/plugin.js';
+import { sumOf } from '../../../src/plugin-private.js';
 
 export const hitRatio = defineSweepChart({
   name: 'hit-ratio',

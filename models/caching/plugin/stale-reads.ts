@@ -1,14 +1,15 @@
 /** Explains a stale read: which cache served it, how the old value got there, and how long it stayed. */
 
+import { formatDuration } from '../../../src/model/index.js';
 import {
-  formatCount,
-  formatInstant,
-  jsonKey,
+  type ExplainedRecord,
+  type Explainer,
+  eventsOf,
   type Operation,
   type StaleRead,
-} from '../../../src/analysis/toolkit.js';
-import { formatDuration } from '../../../src/model/index.js';
-import { type ExplainedRecord, type Explainer, eventsOf, type StoreDuring } from '../../../src/plugin.js';
+  type StoreDuring,
+} from '../../../src/plugin.js';
+import { formatCount, formatInstant, jsonKey } from '../../../src/plugin-private.js';
 import { cacheHits } from '../api.js';
 
 type Hit = ReturnType<typeof hitsOf>[number];

@@ -1,7 +1,8 @@
 /** Compares stampede protections by fetches, waiting reads, and the load on the store. */
 
-import { defineSweepChart, highest, seconds, windowStep } from '../../../reports/charts/toolkit.js';
-import { type FamilyChart, type SweepPoint, type SweepResult, sumOf } from '../../../src/plugin.js';
+import { defineSweepChart } from '../../../reports/charts/toolkit.js';
+import type { FamilyChart, SweepPoint, SweepResult } from '../../../src/plugin.js';
+import { highest, seconds, sumOf, windowStep } from '../../../src/plugin-private.js';
 import { cacheData } from './cache-data.js';
 import type { CacheOverTime } from './cache-definition.js';
 import { measuredOf } from './cache-grid.js';

@@ -1,5 +1,5 @@
 /** Detects whether a hit ratio changes over time, by comparing the first and the last third of its time windows. */
-import { sumOf } from '../../../src/plugin.js';
+import { sumOf } from '../../../src/plugin-private.js';
 
 /** The number of reads in a time window, and the number of hits. */
 export interface Window {

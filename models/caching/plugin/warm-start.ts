@@ -5,14 +5,8 @@
  * load on each key (`steady.ts`). When a run first uses a key, the key's history is sampled from that load (`key.ts`).
  */
 
-import {
-  type InitialState,
-  isOwnKeys,
-  type Pilot,
-  type Preparer,
-  type Scenario,
-  sumOf,
-} from '../../../src/plugin.js';
+import type { InitialState, Pilot, Preparer, Scenario } from '../../../src/plugin.js';
+import { isOwnKeys, sumOf } from '../../../src/plugin-private.js';
 import type { Start } from '../start.js';
 import { factsOf, obstacleOf } from './warm-start/facts.js';
 import { activeClients, type Flow, flowsOf, operationsFor } from './warm-start/load.js';

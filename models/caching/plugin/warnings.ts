@@ -1,15 +1,15 @@
 /** Warns about caches that are unused, or that are not in their steady state. */
-import { measureWindows, wholeWindows, windowStep } from '../../../src/analysis/toolkit.js';
+
 import { SECOND } from '../../../src/model/index.js';
+import type { NodeGroup, Scenario, Warning, WarningCheck } from '../../../src/plugin.js';
 import {
   allSteps,
   changeOf,
-  type NodeGroup,
-  type Scenario,
+  measureWindows,
+  stepOfWindows,
   stepsOf,
-  type Warning,
-  type WarningCheck,
-} from '../../../src/plugin.js';
+  wholeWindows,
+} from '../../../src/plugin-private.js';
 import { hasPlainRatio } from '../plain-ratio.js';
 import { trendOf, type Window } from './trend.js';
 import type { StartFacts } from './warm-start/facts.js';
@@ -59,7 +59,7 @@ function trendWarning(
   // A fault that lasts for the whole run changes nothing during the run.
   const starts = faults.filter((fault) => fault.at > 0 || fault.duration !== undefined).map(({ at }) => at);
   const end = Math.min(duration, ...starts, ...clients.map(({ until }) => until));
-  const step = windowStep(duration);
+  const step = stepOfWindows(duration);
   const trend = trendOf(
     wholeWindows({ warmUp, duration: end, step }, windows),
     wholeWindows({ warmUp: warmUp / 2, duration: warmUp, step }, windows),

@@ -1,13 +1,14 @@
 /** Charts who held a lock, or led, around the first violation of `mutual-exclusion` or `fenced`. */
+
+import { formatDuration, type Instant, SECOND } from '../../../src/model/index.js';
+import { type DatasetRun, defineDataset, type FamilyChart, resultOf } from '../../../src/plugin.js';
 import {
   type Counterexample,
   counterexampleChart,
   FAILING,
   OKABE_ITO,
   seconds,
-} from '../../../reports/charts/toolkit.js';
-import { formatDuration, type Instant, SECOND } from '../../../src/model/index.js';
-import { type DatasetRun, defineDataset, type FamilyChart, resultOf } from '../../../src/plugin.js';
+} from '../../../src/plugin-private.js';
 import { lockOf } from '../../kit/fencing.js';
 import { type Held, lockHistory, type Write } from './lock-history.js';
 import { fenced, mutualExclusion, type OfGroup } from './safety.js';

@@ -7,10 +7,10 @@ import {
   type Groups,
   type Read,
   type RunStep,
-  readStepArguments,
   type Step,
   type StepKeyword,
 } from '../../../src/plugin.js';
+import { readStepArguments } from '../../../src/plugin-private.js';
 import type { Guard } from '../../kit/schedule.js';
 import type { Candidate } from '../election/candidate.js';
 import type { Params } from '../locks/params.js';

@@ -3,7 +3,8 @@
  */
 
 import { count, duration, type Instant, type MeasuresSpec, share } from '../../../src/model/index.js';
-import { defineObserver, type ObservedNode, type ObservedRun, sumOf } from '../../../src/plugin.js';
+import { defineObserver, type ObservedNode, type ObservedRun } from '../../../src/plugin.js';
+import { sumOf } from '../../../src/plugin-private.js';
 import { type Holding, holdings } from '../api.js';
 import { candidacies } from '../election/candidate.js';
 

@@ -1,6 +1,5 @@
 /** The expectations `mutual-exclusion` and `fenced`, with their counterexamples. */
 
-import { formatCount, formatInstant } from '../../../src/analysis/toolkit.js';
 import { formatDuration } from '../../../src/model/index.js';
 import {
   type Evaluation,
@@ -14,6 +13,7 @@ import {
   resultOf,
   wholeGroup,
 } from '../../../src/plugin.js';
+import { formatCount, formatInstant } from '../../../src/plugin-private.js';
 import { type Held, lockHistory } from './lock-history.js';
 import { bothText, describeHeld, faultsBehind, firstStaleWrite, jsonText, overlapsOf } from './violations.js';
 

@@ -1,6 +1,6 @@
 /** Warns about a store that checks fencing tokens but can never receive one. */
 import type { NodeGroup, Scenario, Step, StepKeyword, WarningCheck } from '../../../src/plugin.js';
-import { allSteps, groupsCalled, reachedFrom, stepsOf } from '../../../src/plugin.js';
+import { allSteps, groupsCalled, reachedFrom, stepsOf } from '../../../src/plugin-private.js';
 import { fencedBy } from '../../kit/fencing.js';
 import { locks } from '../locks.js';
 

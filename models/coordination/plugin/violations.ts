@@ -5,9 +5,9 @@ import {
   type EvidenceRecord,
   type EvidenceScenario,
   type FaultRecord,
-  reachedFrom,
   resultOf,
 } from '../../../src/plugin.js';
+import { reachedFrom } from '../../../src/plugin-private.js';
 import { lockOf } from '../../kit/fencing.js';
 import { leaseOf, type Params } from '../locks/params.js';
 import { type Held, lockHistory, type Write } from './lock-history.js';

@@ -10,10 +10,10 @@ import {
   ok,
   type Read,
   type RunStep,
-  readStepArguments,
   type Step,
   type StepKeyword,
 } from '../../../src/plugin.js';
+import { readStepArguments } from '../../../src/plugin-private.js';
 import type { Guard } from '../../kit/schedule.js';
 import { holdings } from '../api.js';
 import type { Grant, LockClient } from '../client/client.js';

@@ -1,5 +1,5 @@
 /** `no-rows`: an SQL query on the committed data of a real PostgreSQL server must return no rows. */
-import { calmAt, formatCount, formatInstant } from '../../../src/analysis/toolkit.js';
+
 import { type Duration, formatDuration, type Instant } from '../../../src/model/index.js';
 import {
   andThen,
@@ -13,11 +13,11 @@ import {
   nothingChecked,
   ok,
   type Read,
-  readWithin,
   resultOf,
   type Subject,
   wholeGroup,
 } from '../../../src/plugin.js';
+import { calmAt, formatCount, formatInstant, readWithin } from '../../../src/plugin-private.js';
 import { whyNoQuery } from '../postgres/sql.js';
 import { postgres } from '../postgres.js';
 import { type Gap, type NoRows, queryResults, type Stay, type Watched } from './query-results.js';

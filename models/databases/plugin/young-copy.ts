@@ -13,13 +13,11 @@ import {
   type Evidence,
   type EvidenceScenario,
   evaluation,
-  mean,
   type NodeGroup,
   type Passed,
-  reachedFrom,
-  sumOf,
   type WarningCheck,
 } from '../../../src/plugin.js';
+import { mean, reachedFrom, sumOf } from '../../../src/plugin-private.js';
 import { RECOVERED_WRITES } from '../database/dropped-table/machine.js';
 import { database } from '../database.js';
 

@@ -1,7 +1,17 @@
 /** Checks the deliveries of a simulated run. */
 
+import { type Duration, formatDuration, type Instant, type Json } from '../../../src/model/index.js';
+import {
+  type Evaluation,
+  type EvidenceScenario,
+  evaluation,
+  nothingChecked,
+  type RunRecord,
+  resultOf,
+} from '../../../src/plugin.js';
 import {
   calmAt,
+  classifier,
   DELIVERY_CHECKERS,
   type DeliverySetting,
   type Fate,
@@ -12,19 +22,9 @@ import {
   messageName,
   overAt,
   summaryOf,
-  waitsOf,
-} from '../../../src/analysis/toolkit.js';
-import { type Duration, formatDuration, type Instant, type Json } from '../../../src/model/index.js';
-import {
-  classifier,
-  type Evaluation,
-  type EvidenceScenario,
-  evaluation,
-  nothingChecked,
-  type RunRecord,
-  resultOf,
   sumOf,
-} from '../../../src/plugin.js';
+  waitsOf,
+} from '../../../src/plugin-private.js';
 import type { Flow } from './history-types.js';
 import { stepsOf } from './message-timeline.js';
 import { unpackedFlow } from './observer/packed.js';

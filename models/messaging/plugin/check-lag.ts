@@ -3,6 +3,8 @@
  * message that will never be acknowledged is infinite.
  */
 
+import { type Duration, formatDuration, type Instant, SECOND } from '../../../src/model/index.js';
+import { type Evaluation, evaluation, nothingChecked } from '../../../src/plugin.js';
 import {
   describeWait,
   fateOf,
@@ -10,14 +12,13 @@ import {
   formatBeside,
   formatCount,
   formatInstant,
+  greatest,
   isGivenUp,
   type MessageHistory,
   overAt,
   type Wait,
   waitsOf,
-} from '../../../src/analysis/toolkit.js';
-import { type Duration, formatDuration, type Instant, SECOND } from '../../../src/model/index.js';
-import { type Evaluation, evaluation, greatest, nothingChecked } from '../../../src/plugin.js';
+} from '../../../src/plugin-private.js';
 import {
   calmSince,
   type DeliveryCheckOptions,

@@ -1,19 +1,20 @@
 /** Charts each delivery of a message: its time, its consumer, and how long the consumer took to respond. */
 
+import type { FamilyChart, ReportData, Spec } from '../../../src/plugin.js';
 import {
   byName,
   counted,
+  greatest,
   group,
   highest,
   metricsUpTo,
   notDrawn,
   runFrame,
   SERIES,
+  type Span,
   timeAxis,
   timePanel,
-} from '../../../reports/charts/toolkit.js';
-import type { FamilyChart, ReportData, Span, Spec } from '../../../src/plugin.js';
-import { greatest } from '../../../src/plugin.js';
+} from '../../../src/plugin-private.js';
 import { deliveriesData } from './deliveries-data.js';
 
 export const deliveriesChart: FamilyChart = {

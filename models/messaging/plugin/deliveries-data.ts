@@ -1,7 +1,7 @@
 /** The dataset of the deliveries in the reported run. It feeds the chart `deliveries`, a table and exported files. */
-import { csvOf, writeJsonlHistory } from '../../../src/analysis/toolkit.js';
-import type { DatasetRun } from '../../../src/plugin.js';
-import { defineDataset, resultOf } from '../../../src/plugin.js';
+
+import { type DatasetRun, defineDataset, resultOf } from '../../../src/plugin.js';
+import { csvOf, writeJsonlHistory } from '../../../src/plugin-private.js';
 import { type DeliveryEvent, type DeliveryOrder, deliveryLog, ordersOf } from './delivery-log.js';
 import { flowEvents } from './flow-history.js';
 import { unpackedFlow } from './observer/packed.js';

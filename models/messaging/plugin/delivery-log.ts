@@ -1,7 +1,7 @@
 /** Builds a log of all message events in a run, and derives the order in which each consumer received messages. */
 
-import { firstOk, type MessageHistory, type Moment, type Transfer } from '../../../src/analysis/toolkit.js';
 import { SECOND } from '../../../src/model/index.js';
+import { firstOk, type MessageHistory, type Moment, type Transfer } from '../../../src/plugin-private.js';
 import type { Flow } from './history-types.js';
 
 export interface DeliveryEvent {

@@ -3,24 +3,21 @@
 import {
   andThen,
   type Cursor,
-  describe,
   didYouMean,
   type ExpectationData,
   type ExpectationKeyword,
   fail,
   type Group,
   type Groups,
-  isSign,
-  namesOf,
   ok,
   oneOf,
   quantityOf,
   type Read,
   readExpression,
-  readWithin,
   type Subject,
   withoutBound,
 } from '../../../src/plugin.js';
+import { describe, isSign, namesOf, readWithin } from '../../../src/plugin-private.js';
 import { brokerTrait, pullerTrait } from '../contract.js';
 import {
   type DeliveryCheckOptions,

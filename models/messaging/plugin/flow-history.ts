@@ -1,8 +1,8 @@
 /** Converts the messages of one subscription to a history for the delivery checkers of `foretell check`. */
 
-import { changesOf, fateOf, firstOk, type HistoryEvent, type Moment } from '../../../src/analysis/toolkit.js';
 import type { Json } from '../../../src/model/index.js';
 import type { RunRecord } from '../../../src/plugin.js';
+import { changesOf, fateOf, firstOk, type HistoryEvent, type Moment } from '../../../src/plugin-private.js';
 import type { Flow } from './history-types.js';
 
 type Fields = Pick<HistoryEvent, 'type' | 'value' | 'extra'>;

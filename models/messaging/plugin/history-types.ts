@@ -1,5 +1,5 @@
 /** The history of the messages between a broker and one subscription. */
-import type { MessageHistory } from '../../../src/analysis/toolkit.js';
+import type { MessageHistory } from '../../../src/plugin-private.js';
 import type { Table } from './observer/table.js';
 
 /** Histories as numbers; see `observer/packed.ts`. A message is known by its row in `messages`. */

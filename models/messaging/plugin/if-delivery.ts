@@ -1,7 +1,8 @@
 /** The consumer steps `if redelivered` and `if first delivery`, which test the broker's redelivery flag. */
 
 import { demand } from '../../../src/model/index.js';
-import { type Step, type StepKeyword, stepsIn } from '../../../src/plugin.js';
+import type { Step, StepKeyword } from '../../../src/plugin.js';
+import { stepsIn } from '../../../src/plugin-private.js';
 import { delivery } from '../contract.js';
 
 function keyword<K extends string>(

@@ -1,5 +1,6 @@
 /** Lists what happened to the messages involved in a violation, together with the faults that were active. */
 
+import type { RunRecord } from '../../../src/plugin.js';
 import {
   changesOf,
   fateOf,
@@ -7,8 +8,7 @@ import {
   type Moment,
   messageName,
   type Transfer,
-} from '../../../src/analysis/toolkit.js';
-import type { RunRecord } from '../../../src/plugin.js';
+} from '../../../src/plugin-private.js';
 
 interface Step extends Moment {
   readonly text: string;

@@ -6,7 +6,6 @@
  * the run.
  */
 
-import type { Moment } from '../../../src/analysis/toolkit.js';
 import {
   type Channel,
   type Message,
@@ -23,9 +22,8 @@ import {
   type Observation,
   type ObservedGroup,
   type ObservedRun,
-  put,
-  Waiting,
 } from '../../../src/plugin.js';
+import { type Moment, put, Waiting } from '../../../src/plugin-private.js';
 import { deduplicated, KEY_IGNORED } from '../../kit/idempotency.js';
 import {
   brokerTrait,

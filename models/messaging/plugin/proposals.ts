@@ -1,5 +1,7 @@
 /** Proposes idempotency keys for the services at which a message has its effects. */
-import { groupsCalledBy, type Proposer, reachedFrom, type Scenario } from '../../../src/plugin.js';
+
+import type { Proposer, Scenario } from '../../../src/plugin.js';
+import { groupsCalledBy, reachedFrom } from '../../../src/plugin-private.js';
 import { brokerTrait, pullerTrait } from '../contract.js';
 import { forbidsDuplicates } from './observer.js';
 

@@ -1,6 +1,5 @@
 /** Expectations about alerts: `pages within 5min` and `no-pages`. */
 
-import { formatCount, formatInstant } from '../../../src/analysis/toolkit.js';
 import { type Duration, formatDuration, type Instant } from '../../../src/model/index.js';
 import {
   andThen,
@@ -17,9 +16,8 @@ import {
   oneOf,
   quantityOf,
   readExpression,
-  readWithin,
-  WHOLE_SYSTEM,
 } from '../../../src/plugin.js';
+import { formatCount, formatInstant, readWithin, WHOLE_SYSTEM } from '../../../src/plugin-private.js';
 import { structuredIn } from '../../kit/structured.js';
 import { alertEvents, releaseEvents } from '../channels.js';
 import { type Alert, MONITORING } from '../monitoring/params.js';

@@ -1,7 +1,7 @@
 /** Explains a stale read by the write of a migration that put the old value into the new store. */
 
-import { formatInstant, jsonKey } from '../../../src/analysis/toolkit.js';
 import { type Explainer, eventsOf } from '../../../src/plugin.js';
+import { formatInstant, jsonKey } from '../../../src/plugin-private.js';
 import { overwrites } from '../migration/copy.js';
 
 export const overwrittenRows: Explainer = {

@@ -1,18 +1,16 @@
 /** Keeps checks of the clients' data from passing if a move between stores was not finished, left keys behind, or had luck. */
 
-import { warningText } from '../../../src/analysis/toolkit.js';
 import { SECOND } from '../../../src/model/index.js';
 import {
   type ClientGroup,
   type Doubt,
   type EvidenceScenario,
   evaluation,
-  isOwnKeys,
   type NodeGroup,
-  reachedFrom,
   type Warning,
   type WarningCheck,
 } from '../../../src/plugin.js';
+import { isOwnKeys, reachedFrom, warningText } from '../../../src/plugin-private.js';
 import { lastStage, STAGE } from '../migration/types.js';
 import { migration } from '../migration.js';
 

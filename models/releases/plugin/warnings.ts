@@ -1,12 +1,7 @@
 /** Warns about rollout and alert settings that may not test what the scenario's author intended. */
 import { SECOND } from '../../../src/model/index.js';
-import {
-  greatest,
-  type NodeGroup,
-  type Scenario,
-  type Warning,
-  type WarningCheck,
-} from '../../../src/plugin.js';
+import type { NodeGroup, Scenario, Warning, WarningCheck } from '../../../src/plugin.js';
+import { greatest } from '../../../src/plugin-private.js';
 import { isGauge } from '../monitoring/query.js';
 import { nodesFor } from '../rollout/strategies.js';
 import { alertsOf, rolloutsOf } from './groups.js';

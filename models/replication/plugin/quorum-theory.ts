@@ -14,15 +14,8 @@ import {
   wars,
 } from '../../../src/analysis/stats/theory.js';
 import type { MeasuresSpec } from '../../../src/model/index.js';
-import {
-  afterName,
-  type Distribution,
-  mean,
-  type NodeGroup,
-  type ParamSetting,
-  type Predictor,
-  type Scenario,
-} from '../../../src/plugin.js';
+import type { Distribution, NodeGroup, ParamSetting, Predictor, Scenario } from '../../../src/plugin.js';
+import { afterName, mean } from '../../../src/plugin-private.js';
 import { type Quorums, quorumsTrait } from '../quorums-trait.js';
 
 const TRIALS = 200_000;

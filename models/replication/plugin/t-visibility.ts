@@ -6,8 +6,9 @@
  * quorums", PVLDB 5(8), 2012.
  */
 
-import { defineSweepChart, isReported, percent, quantity } from '../../../reports/charts/toolkit.js';
-import { type Row, type SweepPoint, type SweepResult, sumOf } from '../../../src/plugin.js';
+import { defineSweepChart } from '../../../reports/charts/toolkit.js';
+import type { Row, SweepPoint, SweepResult } from '../../../src/plugin.js';
+import { isReported, percent, quantity, sumOf } from '../../../src/plugin-private.js';
 
 /** Candidates for the latency percentile that the chart shows. */
 const QUANTILES = [0.999, 0.99, 0.9];

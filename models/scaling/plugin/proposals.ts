@@ -1,5 +1,7 @@
 /** Proposes changes to an autoscaler that involve several of its parameters. */
-import { groupsNamed, type Proposer, queuesBefore } from '../../../src/plugin.js';
+
+import type { Proposer } from '../../../src/plugin.js';
+import { groupsNamed, queuesBefore } from '../../../src/plugin-private.js';
 import { autoscaler } from '../autoscaler.js';
 
 const QUEUE_TARGET = '5 per node';

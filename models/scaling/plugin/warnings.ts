@@ -1,7 +1,7 @@
 /** Warns about an autoscaler whose metrics were zero at every decision. */
 
-import { measureWindows } from '../../../src/analysis/toolkit.js';
 import type { WarningCheck } from '../../../src/plugin.js';
+import { measureWindows } from '../../../src/plugin-private.js';
 import { structuredIn } from '../../kit/structured.js';
 import type { Params } from '../autoscaler/params.js';
 import { autoscaler } from '../autoscaler.js';

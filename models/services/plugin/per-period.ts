@@ -1,9 +1,7 @@
 /** Expectations about how often a scheduled operation runs in each period, over all nodes of its group. */
 
-import { formatCount, formatInstant, listed } from '../../../src/analysis/toolkit.js';
 import { type Duration, formatDuration, type Instant, MILLISECOND } from '../../../src/model/index.js';
 import {
-  allSteps,
   didYouMean,
   type Evaluation,
   type EvaluationStep,
@@ -18,6 +16,7 @@ import {
   oneOf,
   resultOf,
 } from '../../../src/plugin.js';
+import { allSteps, formatCount, formatInstant, listed } from '../../../src/plugin-private.js';
 import type { Guard, Schedule } from '../../kit/schedule.js';
 import { structuredIn } from '../../kit/structured.js';
 import { type ScheduledRun, scheduledRuns } from './scheduled-runs.js';

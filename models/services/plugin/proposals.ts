@@ -1,5 +1,7 @@
 /** Proposes changes to the way in which a service admits and orders its requests. */
-import { allSteps, type Proposer, reachedFrom, stepsOf, withoutWindow } from '../../../src/plugin.js';
+
+import type { Proposer } from '../../../src/plugin.js';
+import { allSteps, reachedFrom, stepsOf, withoutWindow } from '../../../src/plugin-private.js';
 import { service } from '../service.js';
 
 const LATENCIES = ['mean', 'quantile', 'max'];

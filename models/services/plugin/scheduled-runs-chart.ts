@@ -1,12 +1,8 @@
 /** Charts the starts of a scheduled operation around the first period that violates an expectation. */
-import {
-  type Counterexample,
-  counterexampleChart,
-  FAILING,
-  OKABE_ITO,
-} from '../../../reports/charts/toolkit.js';
+
 import { SECOND } from '../../../src/model/index.js';
 import { type DatasetRun, defineDataset, type FamilyChart } from '../../../src/plugin.js';
+import { type Counterexample, counterexampleChart, FAILING, OKABE_ITO } from '../../../src/plugin-private.js';
 import {
   atLeastOncePerPeriod,
   atMostOncePerPeriod,

@@ -1,7 +1,17 @@
 /** `exact-windows`: the sink of a stream processor holds the true count for each key and window. */
-import { formatCount, formatInstant } from '../../../src/analysis/toolkit.js';
-import type { Evaluation, ExpectationData, ExpectationKeyword } from '../../../src/plugin.js';
-import { defineObserver, evaluation, nothingChecked, ok, resultOf, wholeGroup } from '../../../src/plugin.js';
+
+import {
+  defineObserver,
+  type Evaluation,
+  type ExpectationData,
+  type ExpectationKeyword,
+  evaluation,
+  nothingChecked,
+  ok,
+  resultOf,
+  wholeGroup,
+} from '../../../src/plugin.js';
+import { formatCount, formatInstant } from '../../../src/plugin-private.js';
 import { ledgerOf, type Result } from '../processor/ledger.js';
 import { processor } from '../processor.js';
 

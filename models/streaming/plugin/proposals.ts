@@ -1,6 +1,7 @@
 /** Proposes changes that involve a log and another group. */
 
-import { groupsNamed, type Proposer } from '../../../src/plugin.js';
+import type { Proposer } from '../../../src/plugin.js';
+import { groupsNamed } from '../../../src/plugin-private.js';
 import { structuredIn } from '../../kit/structured.js';
 import { consumer } from '../consumer.js';
 import { type Params, topicsOf } from '../log/params.js';

@@ -1,14 +1,7 @@
 /** Warnings and remedies for consumers whose records are, or could be, part of transactions. */
-import {
-  allSteps,
-  groupsCalled,
-  groupsNamed,
-  type NodeGroup,
-  type Proposer,
-  type Scenario,
-  stepsOf,
-  type WarningCheck,
-} from '../../../src/plugin.js';
+
+import type { NodeGroup, Proposer, Scenario, WarningCheck } from '../../../src/plugin.js';
+import { allSteps, groupsCalled, groupsNamed, stepsOf } from '../../../src/plugin-private.js';
 import { consumer } from '../consumer.js';
 
 const SHORT_POLL = 10;

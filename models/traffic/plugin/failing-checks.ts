@@ -2,7 +2,9 @@
  * Warns about a health check that no server can pass. Open sessions outlive the empty rotation, so a run may otherwise
  * show only that sessions do not reconnect.
  */
-import { groupsCalledBy, stepsOf, type WarningCheck } from '../../../src/plugin.js';
+
+import type { WarningCheck } from '../../../src/plugin.js';
+import { groupsCalledBy, stepsOf } from '../../../src/plugin-private.js';
 import { HEALTH } from '../load-balancer/checks.js';
 import { loadBalancer } from '../load-balancer.js';
 

@@ -4,8 +4,14 @@
  */
 
 import { TXN } from '../../../src/model/index.js';
-import type { ExpectationData, ExpectationKeyword, Scenario } from '../../../src/plugin.js';
-import { ok, reachedFrom, transactionsAt, unseenWrites, wholeGroup } from '../../../src/plugin.js';
+import {
+  type ExpectationData,
+  type ExpectationKeyword,
+  ok,
+  type Scenario,
+  wholeGroup,
+} from '../../../src/plugin.js';
+import { reachedFrom, transactionsAt, unseenWrites } from '../../../src/plugin-private.js';
 import { sagaEvents, sagaRole } from '../api.js';
 import { evaluateMoney, evaluateStock } from './check-amounts.js';
 import { evaluatePayments, evaluateSales } from './check-sagas.js';

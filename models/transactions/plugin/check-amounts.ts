@@ -1,17 +1,16 @@
 /** Checks the transfers and reservations of a run against the responses that clients received. */
 
+import { type Evaluation, evaluation, nothingChecked, type Operation } from '../../../src/plugin.js';
 import {
   bank,
   evaluateSent,
   formatCount,
-  type Operation,
   refOf,
   type Sent,
-  stepsOf,
   type TransactionEvidence,
   type TransactionSteps,
-} from '../../../src/analysis/toolkit.js';
-import { type Evaluation, evaluation, nothingChecked } from '../../../src/plugin.js';
+  transactionStepsOf,
+} from '../../../src/plugin-private.js';
 
 /** Checks that every audit finds the initial total of all accounts, which is 0. */
 export const evaluateMoney = (group: string, evidence: TransactionEvidence): Evaluation =>
@@ -38,7 +37,9 @@ export const evaluateMoney = (group: string, evidence: TransactionEvidence): Eva
 
 function asBankOperation({ operation, of }: Sent, id: number): readonly Operation[] {
   if (of.kind === 'audit')
-    return [{ ...operation, id, f: 'read', output: stepsOf(operation).map((step) => step[2] ?? 0) }];
+    return [
+      { ...operation, id, f: 'read', output: transactionStepsOf(operation).map((step) => step[2] ?? 0) },
+    ];
   if (of.kind !== 'transfer') return [];
   const input = operation.input as TransactionSteps;
   const [, to, amount] = input.at(-1)!;
@@ -53,7 +54,7 @@ export const evaluateStock = (group: string, evidence: TransactionEvidence): Eva
       .sort((a, b) => a.operation.end - b.operation.end);
     if (sold.length === 0) return nothingChecked(`no reservation committed at ${group}`);
     const seen = formatCount(sold.length, 'reservation');
-    for (const [key, sales] of Map.groupBy(sold, ({ operation }) => stepsOf(operation)[0]![1])) {
+    for (const [key, sales] of Map.groupBy(sold, ({ operation }) => transactionStepsOf(operation)[0]![1])) {
       const stock = sales.reduce((most, { of }) => Math.max(most, of.stock!), 0);
       const over = sales[stock];
       if (over === undefined) continue;

@@ -1,8 +1,8 @@
 /** Checks sagas: compares the outcome at the coordinator with the effects that are left at the participants. */
 
-import { calmAt, formatCount, formatInstant, jsonKey } from '../../../src/analysis/toolkit.js';
 import { type Duration, formatDuration } from '../../../src/model/index.js';
 import { type Evaluation, evaluation, nothingChecked, type RunRecord } from '../../../src/plugin.js';
+import { calmAt, formatCount, formatInstant, jsonKey } from '../../../src/plugin-private.js';
 import type { SagaRecord } from './sagas.js';
 
 /**

@@ -2,8 +2,14 @@
 
 import type { Duration } from '../../../src/model/index.js';
 import { SECOND } from '../../../src/model/index.js';
-import type { ExpectationData, ExpectationKeyword } from '../../../src/plugin.js';
-import { andThen, ok, readWithin, wholeGroup } from '../../../src/plugin.js';
+import {
+  andThen,
+  type ExpectationData,
+  type ExpectationKeyword,
+  ok,
+  wholeGroup,
+} from '../../../src/plugin.js';
+import { readWithin } from '../../../src/plugin-private.js';
 import { sagaEvents, sagaRole } from '../api.js';
 import { evaluateEnds } from './check-sagas.js';
 import { sagasOf } from './sagas.js';

@@ -88,7 +88,6 @@ const bundle = await rolldown({
     testing: 'src/host/testing/index.ts',
     theory: 'src/analysis/stats/theory.ts',
     plugin: 'src/plugin.ts',
-    'plugin-analysis': 'src/analysis/toolkit.ts',
     'plugin-charts': 'reports/charts/toolkit.ts',
     ...Object.fromEntries(FAMILY_APIS.map((name) => [`family-${name}`, `models/${name}/api.ts`])),
     worker: 'src/host/executors/worker.ts',

@@ -11,11 +11,11 @@ import {
 } from '../../../models/messaging/plugin/observer/table.js';
 import { deliveries } from '../../../models/messaging/plugin/observer.js';
 import { linearizableObject } from '../../../src/analysis/check/linearizable-object.js';
-import type { MessageHistory } from '../../../src/analysis/toolkit.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import { summarise } from '../../../src/experiment/run/summary.js';
 import { numbersFrom } from '../../../src/kernel/collect.js';
 import { resultOf } from '../../../src/plugin.js';
+import type { MessageHistory } from '../../../src/plugin-private.js';
 import { parsed } from '../../support/evaluated.js';
 import { models } from '../../support/small-scenario.js';
 

@@ -1,5 +1,6 @@
 /** Finds out which caches start warm, and where the warm start is impossible or only approximate. */
-import { type NodeGroup, reachedFrom, type Scenario } from '../../../../src/plugin.js';
+import type { NodeGroup, Scenario } from '../../../../src/plugin.js';
+import { reachedFrom } from '../../../../src/plugin-private.js';
 import { activeClients, type Flow } from './load.js';
 import { replaySpan } from './replay.js';
 import type { SteadyStates } from './steady.js';

@@ -6,7 +6,7 @@
  */
 
 import { exp, log } from '../../../../src/model/index.js';
-import { sumOf } from '../../../../src/plugin.js';
+import { sumOf } from '../../../../src/plugin-private.js';
 
 /**
  * A stream of lookups in which each gap is a dead time plus an exponential wait. The misses of a cache in front of this

@@ -1,14 +1,7 @@
 /** The load at the start of a scenario, which a warm start assumes to have lasted for a long time. */
 import { MILLISECOND, SECOND } from '../../../../src/model/index.js';
-import {
-  type ClientGroup,
-  createStreams,
-  type KeyBand,
-  keyBands,
-  mean,
-  openLoop,
-  type Scenario,
-} from '../../../../src/plugin.js';
+import type { ClientGroup, KeyBand, Scenario } from '../../../../src/plugin.js';
+import { createStreams, keyBands, mean, openLoop } from '../../../../src/plugin-private.js';
 
 /** One operation of one client group. */
 export interface Flow {

@@ -2,7 +2,7 @@
  * Samples the entries that one node holds from before a run. They depend only on the seed and the key, so that variants
  * share random numbers.
  */
-import { createStreams, drawFrom, hashOf, mix } from '../../../../src/plugin.js';
+import { createStreams, drawFrom, hashOf, mix } from '../../../../src/plugin-private.js';
 import type { Behaviour, Past, Place, Recalled } from '../../start.js';
 import { type History, type KeyLoad, type Lifetime, sampleEntry } from './key.js';
 import { pastUses, replaySpan } from './replay.js';

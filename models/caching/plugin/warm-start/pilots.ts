@@ -6,17 +6,8 @@
  */
 
 import { SECOND, shuffleFront } from '../../../../src/model/index.js';
-import {
-  type ClientGroup,
-  createStreams,
-  type InitialState,
-  type Keys,
-  type NodeGroup,
-  type Pilot,
-  put,
-  type Scenario,
-  sumOf,
-} from '../../../../src/plugin.js';
+import type { ClientGroup, InitialState, Keys, NodeGroup, Pilot, Scenario } from '../../../../src/plugin.js';
+import { createStreams, put, sumOf } from '../../../../src/plugin-private.js';
 import { hasPlainRatio } from '../../plain-ratio.js';
 import { type Behaviour, type Past, type Sample, type Start, start } from '../../start.js';
 import type { Flow } from './load.js';

@@ -4,7 +4,8 @@
  */
 
 import { log } from '../../../../src/model/index.js';
-import { cached, type Stream, sumOf } from '../../../../src/plugin.js';
+import type { Stream } from '../../../../src/plugin.js';
+import { cached, sumOf } from '../../../../src/plugin-private.js';
 import { policyOf } from '../../../kit/cache.js';
 import type { Behaviour, PastUse } from '../../start.js';
 import { lookupRate } from './key.js';

@@ -1,6 +1,6 @@
 /** Computes the steady state of every cache node: the load on each key, and the characteristic time of the node. */
 import { exp, log } from '../../../../src/model/index.js';
-import { put, sumOf } from '../../../../src/plugin.js';
+import { put, sumOf } from '../../../../src/plugin-private.js';
 import { entriesMax, policyOf } from '../../../kit/cache.js';
 import {
   type KeyLoad,

@@ -1,5 +1,6 @@
 /** Summarises pilot runs: how often each flow looks up, deletes and overwrites a key at each node of each cache. */
-import { type NodeGroup, type Pilot, type Scenario, sumOf } from '../../../../src/plugin.js';
+import type { NodeGroup, Pilot, Scenario } from '../../../../src/plugin.js';
+import { sumOf } from '../../../../src/plugin-private.js';
 import { hasPlainRatio } from '../../plain-ratio.js';
 import type { Behaviour, Sample } from '../../start.js';
 import { type Flow, operationsFor } from './load.js';

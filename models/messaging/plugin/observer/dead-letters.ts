@@ -2,8 +2,7 @@
  * Tracks dead letters through later queues, so that a loss or an endless cycle there is attributed to the first queue.
  */
 
-import { fateOf, type MessageHistory, type Onward } from '../../../../src/analysis/toolkit.js';
-import { greatest } from '../../../../src/plugin.js';
+import { fateOf, greatest, type MessageHistory, type Onward } from '../../../../src/plugin-private.js';
 import type { Flow } from '../history-types.js';
 
 /** Sets `onward` on each dead letter that a later queue lost, dropped or sent round a cycle. */

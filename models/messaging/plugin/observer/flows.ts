@@ -2,8 +2,8 @@
  * Builds the message history of each subscription at the end of a run, including the messages that are still queued.
  */
 
-import { firstOk, type MessageHistory, type Transfer } from '../../../../src/analysis/toolkit.js';
 import type { ObservedGroup, ObservedRun } from '../../../../src/plugin.js';
+import { firstOk, type MessageHistory, type Transfer } from '../../../../src/plugin-private.js';
 import { type Broker, brokerTrait, type Pulled, pullerTrait } from '../../contract.js';
 import type { Flow, Packed } from '../history-types.js';
 import { followDeadLetters } from './dead-letters.js';

@@ -3,8 +3,8 @@
  * several times the memory, and a backlog may have millions of messages.
  */
 
-import type { MessageHistory, Moment, Transfer } from '../../../../src/analysis/toolkit.js';
 import { type Instant, objectList } from '../../../../src/model/index.js';
+import type { MessageHistory, Moment, Transfer } from '../../../../src/plugin-private.js';
 import type { Flow, Packed, Route } from '../history-types.js';
 import { CHUNK_ROWS, createTable, endRow, nextRowAt, type Table, valueAt } from './table.js';
 import type { Entry } from './types.js';

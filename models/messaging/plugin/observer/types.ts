@@ -1,8 +1,8 @@
 /** The types of the state that the delivery observer keeps during a run. */
 
-import type { Drop, MessageHistory, Moment, Transfer } from '../../../../src/analysis/toolkit.js';
 import type { Instant, Request } from '../../../../src/model/index.js';
 import type { ObservedNode as Node } from '../../../../src/plugin.js';
+import type { Drop, MessageHistory, Moment, Transfer } from '../../../../src/plugin-private.js';
 import type { IdTable } from './id-table.js';
 
 /** A message at one broker, or a write to a group that is named in a `from GROUP` clause. */
