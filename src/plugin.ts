@@ -39,7 +39,6 @@ export { mean } from './language/distributions/index.js';
 export { plainKeyword } from './language/distributions/keyword.js';
 export type { Distribution } from './language/distributions/types.js';
 export { type Cursor, describe, fail, isSign, ok, readExpression } from './language/expression.js';
-export { byDefault, field } from './language/field.js';
 export { classifier } from './language/keys/classes.js';
 export { type Keys, keyBands } from './language/keys/index.js';
 export type { KeyBand } from './language/keys/key-choice.js';

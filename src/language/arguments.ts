@@ -1,14 +1,14 @@
 /** Binds the arguments of an expression to their names, and parses them according to their declarations. */
 
 import type { Json } from '../kernel/json.js';
-import { type ArgumentSpec, type ArgumentSpecs, isRequired, type ValuesOf } from './argument-spec.js';
-import { type Expression, fail, ok, parseExpression, show } from './expression.js';
+import { type Call, type Expression, fail, ok, parseExpression, show } from './expression.js';
 import { andThen, type Read } from './problem.js';
 import type { ReadKind } from './quantity.js';
 import { readValue } from './read-value.js';
+import { isRequired, type Setting, type Settings, type ValuesOf } from './setting.js';
 import { didYouMean, oneOf } from './suggest.js';
 
-export type Call = Extract<Expression, { kind: 'call' }>;
+export type { Call };
 
 /** Arguments by parameter name. */
 export type Bound = ReadonlyMap<string, Expression>;
@@ -48,7 +48,7 @@ export function bind(call: Call, names: readonly string[], required: number, exa
  * Reads the declared arguments of a call. `amount` is the kind of quantity, such as a duration, that arguments declared
  * as `amount` have.
  */
-export function readArguments<const S extends ArgumentSpecs>(
+export function readArguments<const S extends Settings>(
   call: Call,
   specs: S,
   example: string,
@@ -68,22 +68,22 @@ export function readArguments<const S extends ArgumentSpecs>(
 }
 
 /** The default of an argument that has one. */
-export const readDefault = (spec: ArgumentSpec): Read<Json> =>
-  andThen(parseExpression(spec.byDefault!), (given) => readValue(given, spec) as Read<Json>);
+export const readDefault = (spec: Setting): Read<Json> =>
+  andThen(parseExpression(String(spec.default)), (given) => readValue(given, spec) as Read<Json>);
 
 /** Parses a quantity with its unit. */
 export const quantityOf = (
   expression: Expression,
-  is: ReadKind,
-  options: Pick<ArgumentSpec, 'signed' | 'positive'> = {},
-): Read<number> => readValue(expression, { is, ...options });
+  kind: ReadKind,
+  options: Pick<Setting, 'signed' | 'positive'> = {},
+): Read<number> => readValue(expression, { kind, ...options });
 
 /** Parses a number greater than `above`. */
 export const numberOf = (expression: Expression, name: string, above: number): Read<number> =>
-  readValue(expression, { is: 'number', above }, { name });
+  readValue(expression, { kind: 'number', above }, { name });
 
 /** Parses a whole number from `min` to `max`. */
 export const wholeOf = (expression: Expression, name: string, min: number, max: number): Read<number> =>
-  readValue(expression, { is: 'count', min, max }, { name });
+  readValue(expression, { kind: 'count', min, max }, { name });
 
 export { andThen, readEach } from './problem.js';

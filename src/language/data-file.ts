@@ -6,12 +6,10 @@
 
 import { bind, type Call, quantityOf, readEach } from './arguments.js';
 import { type Expression, fail, ok, show } from './expression.js';
+import type { ReadFile } from './outside.js';
 import type { Read } from './problem.js';
 import { parseQuantity, type ReadKind, unitsOf } from './quantity.js';
 import { didYouMean, oneOf } from './suggest.js';
-
-/** Returns the text of a file, by its path in the scenario, or `undefined` if it cannot be read. */
-export type ReadFile = (path: string) => string | undefined;
 
 /** Maximum number of values. */
 const MOST_VALUES = 1_000_000;

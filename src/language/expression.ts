@@ -221,3 +221,5 @@ function showArgument({ name, label, value }: Argument): string {
   if (name !== undefined) return `${name}=${show(value)}`;
   return label === undefined ? show(value) : `${show(label)} ${show(value)}`;
 }
+
+export type Call = Extract<Expression, { kind: 'call' }>;

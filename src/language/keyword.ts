@@ -1,7 +1,6 @@
 /** Keywords of the scenario language, with name, description and example. Each kind of expression has a list of them. */
 import { invariant } from '../kernel/invariant.js';
-import type { Call } from './arguments.js';
-import { type Expression, fail, ok, show } from './expression.js';
+import { type Call, type Expression, fail, ok, show } from './expression.js';
 import type { Read } from './problem.js';
 import { didYouMean } from './suggest.js';
 

@@ -1,7 +1,9 @@
 /** What a scenario loads from outside its file: data files and the keywords of families. */
 import { invariant } from '../kernel/invariant.js';
-import type { ReadFile } from './data-file.js';
 import type { Keyword } from './keyword.js';
+
+/** Returns the text of a file, by its path in the scenario, or `undefined` if it cannot be read. */
+export type ReadFile = (path: string) => string | undefined;
 
 export interface Outside {
   readonly readFile: ReadFile;

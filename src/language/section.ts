@@ -1,14 +1,17 @@
-/** Parses YAML mappings against field definitions, and collects all problems with their positions. */
+/** Walks the nodes of a YAML document, and collects all problems with their positions. */
 
-import type * as z from 'zod';
 import { invariant } from '../kernel/invariant.js';
 import type { Json } from '../kernel/json.js';
 import type { Entry, FoundProblem, Node } from './document.js';
-import type { IssueParams } from './field.js';
 import type { KeyClass } from './keys/classes.js';
 import type { Outside } from './outside.js';
 import type { QuantityProblem } from './quantity.js';
 import { nearest, someOf } from './suggest.js';
+
+/** A problem, with its offset in the text of a value if it has one. */
+export interface Reported extends QuantityProblem {
+  readonly offset?: number;
+}
 
 export interface ParseContext extends Outside {
   /** The classes of keys of the scenario, once they have been read. */
@@ -16,7 +19,7 @@ export interface ParseContext extends Outside {
   /** The operations that the scenario declares, once they have been read. */
   readonly operations?: Readonly<Record<string, string>> | undefined;
   /** Reports a problem at a node, or at a character in it if the problem has an offset. */
-  report(at: Node, path: string, problem: IssueParams): void;
+  report(at: Node, path: string, problem: Reported): void;
   /** Reports a problem at an offset of the text. */
   reportAt(offset: number, path: string, problem: QuantityProblem): void;
   /** Remembers the position of a parsed object, for problems that are found later. */
@@ -62,54 +65,7 @@ export function createParseContext(outside: Outside, found: PathProblem[]): Pars
   };
 }
 
-const ALL_KEYS = 'see docs/reference/scenario.md and policies.md';
-
-export type Fields = Readonly<Record<string, z.ZodType>>;
-
-/** The parsed values; fields with problems are absent. */
-export type Values<F extends Fields> = { readonly [K in keyof F]?: z.output<F[K]> };
-
-/** A parsed mapping: its values and their positions. */
-export interface Section<F extends Fields> {
-  readonly values: Values<F>;
-  /** The node of a field, if present in the file. */
-  node(key: keyof F & string): Node | undefined;
-  /** The fields for which a misspelled key was found. They are not also reported as missing. */
-  readonly misspelled?: ReadonlySet<string | undefined>;
-}
-
-/**
- * Parses a mapping, and reports unknown keys, missing keys and invalid values. `null` counts as absent, because YAML
- * parses an empty value as `null`. Missing keys are reported at the offset `at`. `former` has hints for renamed keys.
- */
-export function readFields<F extends Fields>(
-  context: ParseContext,
-  node: Node,
-  path: string,
-  fields: F,
-  at: number,
-  former: Readonly<Partial<Record<string, string>>> = {},
-): Section<F> {
-  const entries = entriesOf(context, node, path, `a mapping with ${someOf(Object.keys(fields), ALL_KEYS)}`);
-  const byKey = new Map(entries.map((entry) => [entry.key, entry]));
-  const unknown = entries.filter((entry) => !Object.hasOwn(fields, entry.key));
-  for (const entry of unknown) {
-    const hint = Object.hasOwn(former, entry.key) ? former[entry.key] : undefined;
-    unknownKey(context, entry, path, Object.keys(fields), hint);
-  }
-  // A misspelled key is not also reported as missing.
-  const meant = new Set(unknown.map((entry) => nearest(entry.key, Object.keys(fields))));
-  const values: Record<string, unknown> = {};
-  for (const [key, schema] of Object.entries(fields)) {
-    const entry = byKey.get(key);
-    const value = entry === undefined ? undefined : plain(entry.value);
-    const result = schema.safeParse(value === null ? undefined : value);
-    if (result.success) values[key] = result.data;
-    else if (entry !== undefined || !meant.has(key))
-      reportIssues(context, schema, result.error.issues, entry?.value, join(path, key), at);
-  }
-  return { values: values as Values<F>, node: (key) => byKey.get(key)?.value, misspelled: meant };
-}
+export const ALL_KEYS = 'see docs/reference/scenario.md and policies.md';
 
 /**
  * Returns the entries of a mapping, and reports a problem if the node is not a mapping. `null` counts as an empty
@@ -159,77 +115,6 @@ export function unknownKey(
   });
 }
 
-function reportIssues(
-  context: ParseContext,
-  schema: Fields[string],
-  issues: readonly z.core.$ZodIssue[],
-  node: Node | undefined,
-  path: string,
-  at: number,
-): void {
-  for (const issue of issues) {
-    const [target, deeper] = follow(node, issue.path);
-    const where = deeper.reduce((joined: string, key) => join(joined, key), path);
-    if (issue.code === 'unrecognized_keys' && target?.kind === 'map') {
-      reportUnrecognized(context, target, issue, where);
-      continue;
-    }
-    const missing = deeper.length > 0 && target !== undefined && follow(node, issue.path)[2] < deeper.length;
-    const params: IssueParams =
-      issue.code === 'custom' && issue.params !== undefined
-        ? (issue.params as unknown as IssueParams)
-        : {
-            expected: issue.message,
-            received: target === undefined || missing ? 'nothing' : received(target),
-            hint: undefined,
-            ...(target?.kind === 'scalar' && scalarAdvice(target.text, where, schema)),
-          };
-    if (target === undefined) context.reportAt(at, where, params);
-    else context.report(target, where, params);
-  }
-}
-
-/** Advice on a value of the wrong YAML type: a factor such as `20x` for a number, or `true` for a keyword. */
-function scalarAdvice(text: string, path: string, schema: Fields[string]): Partial<IssueParams> {
-  if (text === 'true') return { unknown: { kind: 'keyword', name: text } };
-  const factor = /^([\d.]+) ?[x×]$/.exec(text)?.[1];
-  return factor !== undefined && schema.safeParse(Number(factor)).success
-    ? { hint: `write:\n${path.split('.').at(-1)}: ${factor}` }
-    : {};
-}
-
-function reportUnrecognized(
-  context: ParseContext,
-  map: Extract<Node, { kind: 'map' }>,
-  issue: z.core.$ZodIssueUnrecognizedKeys,
-  path: string,
-): void {
-  const known = issue.message.split(', ');
-  for (const entry of map.entries)
-    if (issue.keys.includes(entry.key)) unknownKey(context, entry, path, known);
-}
-
-/** Follows a path as far as it exists. Returns the last node reached, the path, and the number of steps taken. */
-function follow(
-  node: Node | undefined,
-  path: readonly PropertyKey[],
-): [node: Node | undefined, path: readonly (string | number)[], steps: number] {
-  const keys = path.map((key) => (typeof key === 'number' ? key : String(key)));
-  let steps = 0;
-  for (const key of keys) {
-    const inner = node === undefined ? undefined : childOf(node, key);
-    if (inner === undefined) break;
-    node = inner;
-    steps += 1;
-  }
-  return [node, keys, steps];
-}
-
-function childOf(node: Node, key: string | number): Node | undefined {
-  if (node.kind === 'list') return typeof key === 'number' ? node.items[key] : undefined;
-  return node.kind === 'map' ? node.entries.find((entry) => entry.key === key)?.value : undefined;
-}
-
 /** Converts a node to plain data. Keys such as `__proto__` are safe; `.inf` and `.nan` stay text. */
 export function plain(node: Node): Json {
   switch (node.kind) {
@@ -247,10 +132,16 @@ const PLAIN = /^(?!true$|false$|null$|[-+.\d]*$)[^\s"']{1,60}$/;
 
 /** A value as shown in error messages. */
 export function received(node: Node): string {
-  if (node.kind === 'map') return 'a mapping';
-  if (node.kind === 'list') return 'a list';
+  if (node.kind !== 'scalar') return node.kind === 'map' ? 'a mapping' : 'a list';
   if (node.value === null) return 'nothing';
-  return typeof node.value === 'string' && !PLAIN.test(node.text) ? quoted(node.text) : node.text;
+  return typeof node.value === 'string' ? shown(node.text) : node.text;
+}
+
+/** Like {@link received}, for plain data. */
+export function shown(value: Json): string {
+  if (value === null) return 'nothing';
+  if (typeof value === 'object') return Array.isArray(value) ? 'a list' : 'a mapping';
+  return typeof value === 'string' && !PLAIN.test(value) ? quoted(value) : String(value);
 }
 
 const LONGEST_SHOWN = 60;

@@ -4,16 +4,16 @@
  * The keywords are defined in a table. The parsed value is `{ kind, ...arguments }`.
  */
 import type { Json } from '../kernel/json.js';
-import type { ArgumentSpec, ArgumentSpecs } from './argument-spec.js';
 import { andThen, type Call, readArguments, readDefault } from './arguments.js';
 import { type Expression, fail, ok, parseExpression, show } from './expression.js';
 import { type Keyword, readCall } from './keyword.js';
 import type { Read } from './problem.js';
 import { isQuantityKind, notation } from './quantity-format.js';
 import { readValue } from './read-value.js';
+import type { Setting, Settings } from './setting.js';
 
 export interface Variant extends Keyword {
-  readonly arguments: ArgumentSpecs;
+  readonly arguments: Settings;
   /** Adjusts defaults that would conflict with an explicitly set argument. */
   fit?(data: object, isWritten: (name: string) => boolean): object;
   /** Finds arguments that cannot work together. */
@@ -42,7 +42,7 @@ export function readVariant<T extends { readonly kind: string }>(
 function readData(call: Call, keyword: Variant): Read<object> {
   const { name: kind, arguments: specs, example } = keyword;
   const [name, spec] = Object.entries(specs)[0] ?? [];
-  if (name === undefined || spec?.is !== 'counts')
+  if (name === undefined || spec?.kind !== 'counts')
     return andThen(readArguments(call, specs, example), (values) => {
       const written = call.args.map((argument, i) => argument.name ?? Object.keys(specs)[i]);
       const data = keyword.fit?.({ kind, ...values }, (key) => written.includes(key)) ?? { kind, ...values };
@@ -80,7 +80,7 @@ function neededArguments(data: object, keyword: Variant): ReadonlySet<string> {
   const values = data as Readonly<Record<string, Json>>;
   const specs = Object.entries(keyword.arguments);
   const needed = new Set(
-    specs.flatMap(([key, spec]) => (spec.byDefault !== undefined && isDefault(values[key], spec) ? [] : key)),
+    specs.flatMap(([key, spec]) => (spec.default !== undefined && isDefault(values[key], spec) ? [] : key)),
   );
   for (let before = -1; keyword.fit !== undefined && needed.size > before;) {
     before = needed.size;
@@ -91,19 +91,19 @@ function neededArguments(data: object, keyword: Variant): ReadonlySet<string> {
 }
 
 /** Whether an argument has its default value. An absent argument counts as having its default. */
-function isDefault(value: Json | undefined, spec: ArgumentSpec): boolean {
+function isDefault(value: Json | undefined, spec: Setting): boolean {
   if (value === undefined) return true;
   const read = readDefault(spec);
   return read.ok && String(read.value) === String(value);
 }
 
-function printArgument(value: Json, { is, or }: ArgumentSpec): string {
+function printArgument(value: Json, { kind, or }: Setting): string {
   if (value === Infinity) return 'unlimited';
   if (value === or) return or;
-  if (is === 'names') return String(value) === '' ? 'none' : `[${(value as string[]).join(', ')}]`;
+  if (kind === 'names') return String(value) === '' ? 'none' : `[${(value as string[]).join(', ')}]`;
   if (Array.isArray(value)) return value.join(', ');
-  if (is === 'json') return typeof value === 'string' ? `"${value}"` : String(value);
-  return isQuantityKind(is) ? notation(is, value as number) : String(value);
+  if (kind === 'json') return typeof value === 'string' ? `"${value}"` : String(value);
+  return isQuantityKind(kind) ? notation(kind, value as number) : String(value);
 }
 
 /** Returns the variant's duration arguments, except 0 and 1 ns, which turn a feature off. */
@@ -113,7 +113,7 @@ export function durationsIn(
 ): readonly number[] {
   const keyword = variants.find(({ name }) => name === data.kind)!;
   return Object.entries(keyword.arguments)
-    .filter(([, { is }]) => is === 'duration')
+    .filter(([, { kind }]) => kind === 'duration')
     .map(([key]) => (data as unknown as Readonly<Record<string, Json>>)[key])
     .filter((value): value is number => typeof value === 'number' && value > 1);
 }
@@ -125,7 +125,7 @@ export const plainerVariants = <T extends { readonly kind: string }>(
 ): readonly T[] => {
   const keyword = variants.find(({ name }) => name === data.kind)!;
   const plainer = Object.entries(keyword.arguments).flatMap(([key, spec]) => {
-    const { byDefault: text } = spec;
+    const { default: text } = spec;
     if (text === undefined || isDefault((data as unknown as Readonly<Record<string, Json>>)[key]!, spec))
       return [];
     const read = readDefault(spec);
@@ -138,7 +138,7 @@ export const plainerVariants = <T extends { readonly kind: string }>(
 export function defaultingTo(keyword: Variant, values: object): Variant {
   const specs = Object.entries(keyword.arguments).map(([key, spec]) => {
     const value = (values as Readonly<Record<string, Json>>)[key];
-    return [key, value === undefined ? spec : { ...spec, byDefault: printArgument(value, spec) }];
+    return [key, value === undefined ? spec : { ...spec, default: printArgument(value, spec) }];
   });
   return { ...keyword, arguments: Object.fromEntries(specs) };
 }
@@ -146,7 +146,7 @@ export function defaultingTo(keyword: Variant, values: object): Variant {
 /** Appends the default arguments to the description of each variant. */
 export const withDefaults = (variants: readonly Variant[]): readonly Keyword[] =>
   variants.map((keyword) => {
-    const defaults = Object.entries(keyword.arguments).flatMap(([key, { byDefault }]) =>
+    const defaults = Object.entries(keyword.arguments).flatMap(([key, { default: byDefault }]) =>
       byDefault === undefined ? [] : [`${key}=${byDefault}`],
     );
     return defaults.length === 0

@@ -4,12 +4,14 @@ import { formatCount, formatDuration, trimZeros } from '../analysis/format.js';
 import type { Assumption } from '../analysis/results/assumption.js';
 import { groupRepeated } from '../analysis/results/repeated.js';
 import { firstFew } from '../kernel/text.js';
-import { LINK_DEFAULTS, printLink } from '../language/links/link.js';
+import { LINK, printLink } from '../language/links/link.js';
+import { printSettings } from '../language/print-settings.js';
 import { durationNotation } from '../language/quantity-format.js';
+import type { Tree } from '../language/setting.js';
 import type { Fault } from '../sim/faults/index.js';
 import { rttBetween } from '../sim/places/regions.js';
 import { gcOmissions } from './gc-notes.js';
-import { clientTree, nodeTree, type Tree } from './print.js';
+import { clientTree, nodeTree } from './print.js';
 import { defaultSettings } from './read/params.js';
 import { slotsOf } from './resized.js';
 import type { NodeGroup, Scenario } from './scenario.js';
@@ -96,10 +98,8 @@ function regionsOf({ regions }: Scenario): Assumption[] {
 
 function networkOf({ network }: Scenario): Assumption {
   const { length } = network.links;
-  const { latency, ...rest } = printLink(network);
-  const own = entriesOf(rest).filter(
-    ([name, value]) => value !== '0' && value !== LINK_DEFAULTS[name as keyof typeof rest],
-  );
+  const { latency } = printLink(network);
+  const own = entriesOf(printSettings(LINK, network, { latency: undefined }));
   const text = length === 0 ? '' : `${formatCount(length, 'link rule')}, and for all other links`;
   return {
     topic: 'Network',

@@ -9,22 +9,12 @@ import { notation, percentNotation } from '../language/quantity-format.js';
 import { entriesOf, join, type ParseContext, quoted, received } from '../language/section.js';
 import { NAME } from '../language/selectors/selector.js';
 import { SHARE_TOLERANCE } from '../model/params.js';
-import { GROUP_NAME, type Schema } from './params-schema.js';
 
 const PATH = 'keyClasses';
 const CLASSES_MAX = 32;
 const EXPECTED = 'a share above 0% such as 2%, the lowest keys such as top(1), or rest';
 /** Words that have another meaning in `by class` or in expectations. */
 const RESERVED = ['all', 'other', 'worst-key'];
-
-export const keyClassesSchema: Schema = {
-  type: 'object',
-  description:
-    'Divides the keys into named classes, for example tenants that are slow. A class is a share of the keys, top(N) for the N lowest keys, or rest. The shares must add up to 100%, unless one class is rest.',
-  propertyNames: { pattern: GROUP_NAME },
-  additionalProperties: { type: ['string', 'number'] },
-  examples: [{ down: '2%', slow: '5%', healthy: 'rest' }],
-};
 
 /** After an error, the result still has every name, so that references to the classes cause no further errors. */
 export function readKeyClasses(context: ParseContext, node: Node | undefined): readonly KeyClass[] {

@@ -4,19 +4,13 @@
  * The parser, the generation of faults and shrinking all ask {@link contradictionOf}, so they agree on its meaning.
  */
 
-import { field, list } from '../language/field.js';
 import type { Link } from '../language/links/link.js';
-import type { Outside } from '../language/outside.js';
-import type { Read } from '../language/problem.js';
 import type { Selector } from '../language/selectors/selector.js';
-import { didYouMean, oneOf } from '../language/suggest.js';
-import { type FaultAction, faultsWith, kindOf, selectorsOf } from '../sim/faults/index.js';
+import { type FaultAction, kindOf, selectorsOf } from '../sim/faults/index.js';
 import { regionsOf, zonesOf } from '../sim/places/placement.js';
 import type { Region } from '../sim/places/regions.js';
+import { LOSS } from './keys/never.js';
 import type { NodeGroup } from './node-group.js';
-
-/** The only name that is not a kind of fault. It concerns both ends of a link. */
-export const LOSS = 'loss';
 
 /** The other kinds of fault that a name excludes, because they have its effect. */
 const INCLUDED: ReadonlyMap<string, readonly string[]> = new Map([
@@ -25,33 +19,6 @@ const INCLUDED: ReadonlyMap<string, readonly string[]> = new Map([
   ['partition', ['hold']],
   [LOSS, ['partition', 'drop-next', 'reset']],
 ]);
-
-/** The names that the model API and other tools have for the same faults. */
-const SYNONYMS: readonly (readonly [RegExp, string])[] = [
-  [/record|corrupt/, 'disk'],
-  [/los[est]|drop/, LOSS],
-  [/clock|drift|jump|skew/, 'clock'],
-  [/kill|down|reboot/, 'crash'],
-  [/isolate|split/, 'partition'],
-];
-
-export function neverField({ keywords }: Outside) {
-  const options = [...faultsWith(keywords.fault).map(({ name }) => name), LOSS];
-  const expected = `a kind of fault: ${oneOf(options)}`;
-  const parse = (received: string): Read<string> => {
-    if (options.includes(received)) return { ok: true, value: received };
-    const meant = SYNONYMS.find(([pattern]) => pattern.test(received))?.[1];
-    const other = received.startsWith('message-')
-      ? 'the key network sets the duplication and the order of messages'
-      : 'such as never: [crash, pause]';
-    const hint = meant ? `did you mean ${meant}?` : (didYouMean(received, options) ?? other);
-    return { ok: false, problem: { expected, received, hint, offset: 0 } };
-  };
-  return list(
-    field({ is: parse, expected, options, about: 'A kind of fault, or `loss`.' }),
-    'The faults that are assumed never to happen to this group. Hunts generate them only for other groups, and listing one under `faults` is an error. `crash` includes outages and crashes of the group’s machines, `pause` includes `slow` and `delay`, and `partition` includes `hold`. Each also covers an `interrupt` with that effect. With `loss`, no message to or from the group is lost.',
-  );
-}
 
 interface Design {
   readonly nodes: readonly NodeGroup[];

@@ -2,6 +2,7 @@
 
 import type { Json } from '../kernel/json.js';
 import type { Distribution } from '../language/distributions/index.js';
+import type { DataOf } from '../language/setting.js';
 import { FIRST_VERSION } from '../model/control-plane.js';
 import type { MeasuresSpec } from '../model/params.js';
 import type { Policy } from '../model/policy.js';
@@ -17,9 +18,13 @@ import { allSteps } from '../sim/steps/parts.js';
 import { isPush, type PushStep } from '../sim/steps/push.js';
 import type { ServerConnections } from '../sim/world/server-connections.js';
 import type { Bandwidth, Sizes } from '../sim/world/wire/sizes.js';
+import type { NODE } from './keys/node.js';
 import type { Price } from './price.js';
 
-export interface NodeGroup extends PodSpec, Sizes {
+/** The keys that a group holds in another form than the parser reads them. */
+type Derived = 'model' | 'code' | 'resources' | 'runtime' | 'connections' | 'lifecycle' | 'price';
+
+export interface NodeGroup extends DataOf<typeof NODE, Derived>, PodSpec, Sizes {
   readonly name: string;
   /** The name of a model, or the path of a custom model or a program. */
   readonly model: string;
@@ -27,7 +32,6 @@ export interface NodeGroup extends PodSpec, Sizes {
   readonly env?: Readonly<Record<string, string>>;
   /** The files that a program can read, besides those of installed packages. */
   readonly files?: ProgramFiles;
-  readonly count: number;
   /** Absent if the nodes are not in any region or zone. */
   readonly placement?: Placement;
   /** Every parameter of the model, with defaults. */
@@ -42,10 +46,6 @@ export interface NodeGroup extends PodSpec, Sizes {
   readonly bandwidth?: Bandwidth;
   /** The entries under `versions`, if there are any. The first version need not be among them. */
   readonly versions?: readonly Version[];
-  /** The faults that are assumed never to happen to the group; see `never.ts`. */
-  readonly never?: readonly string[];
-  readonly clock: Clock;
-  readonly disk: Disk;
 }
 
 export interface Version {
@@ -58,21 +58,6 @@ export interface Version {
 /** The names of all versions of a group, or `undefined` if it has only the first. */
 export const versionsOf = ({ versions }: NodeGroup): readonly string[] | undefined =>
   versions && [...new Set([FIRST_VERSION, ...versions.map(({ name }) => name)])];
-
-/** The error of a node's clock relative to simulated time. It is sampled separately for each node. */
-export interface Clock {
-  /** Initial offset in ns, drawn once per node; the sign is random. */
-  readonly offset: Distribution;
-  /** Relative drift (1e-4 = 100 ppm), drawn once per node; the sign is random. */
-  readonly drift: Distribution;
-}
-
-export interface Disk {
-  /** Duration of a sync. */
-  readonly sync: Distribution;
-  /** Effect of a crash on unsynced writes: all are lost, or a random prefix survives. */
-  readonly onCrash: 'lose' | 'tear';
-}
 
 /**
  * The value of a model parameter. Its form depends on the parameter's kind. The keyword `unlimited` is stored as

@@ -5,35 +5,26 @@
  * through `readFile` and models through `models`.
  */
 
-import * as z from 'zod';
-import { cached } from '../kernel/cached.js';
-import type { ReadFile } from '../language/data-file.js';
 import { childOf, type Node, readDocument } from '../language/document.js';
-import { field } from '../language/field.js';
+import type { ReadFile } from '../language/outside.js';
 import { NOTHING_OUTSIDE } from '../language/outside.js';
 import { byPosition, type Problem } from '../language/problem.js';
-import {
-  createParseContext,
-  itemsOf,
-  join,
-  type PathProblem,
-  plain,
-  readFields,
-  received,
-} from '../language/section.js';
+import { readSettings } from '../language/read-settings.js';
+import { createParseContext, itemsOf, join, type PathProblem, plain, received } from '../language/section.js';
 import { didYouMean, someOf } from '../language/suggest.js';
 import type { AnyModel } from '../model/model.js';
 import { OperationKinds } from '../model/operations.js';
 import { readFaults } from '../sim/faults/read.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
 import { changesIn, type Ignored } from './changes.js';
+import type { ScenarioContext } from './context.js';
 import { withCorrections } from './corrections/index.js';
 import { withTimeoutsOf } from './defaults/apply.js';
 import { withOrdinaryDefaults } from './defaults/ordinary.js';
 import type { WarmUp } from './expression/warm-up.js';
 import { keywordsOf } from './family.js';
-import { allFields, type ScenarioContext } from './fields.js';
 import { readKeyClasses } from './key-classes.js';
+import { TOP } from './keys/top.js';
 import { fullModelName } from './model-names.js';
 import { withRoles } from './node-group.js';
 import { declaredPath, withDeclaredNames } from './other-names.js';
@@ -107,22 +98,16 @@ const MOST_PROBLEMS = 100;
 
 /** The costly part of parsing, which does not depend on settings. A sweep runs it once for all points. */
 export function prepare(text: string, { readFile, families }: Pick<ParseOptions, 'readFile' | 'families'>) {
-  const { outside, fields } = languageOf(readFile ?? NOTHING_OUTSIDE.readFile, families);
+  const outside = { readFile: readFile ?? NOTHING_OUTSIDE.readFile, keywords: keywordsOf(families) };
   const questions = new Map<string, ParseResult>();
-  return { document: readDocument(text), outside, fields, questions };
+  return { document: readDocument(text), outside, questions };
 }
-
-/** Scenarios with the same data files and families share their fields, which take milliseconds to define. */
-const languageOf = cached((readFile: ReadFile, families: readonly Family[]) => {
-  const outside = { readFile, keywords: keywordsOf(families) };
-  return { outside, fields: allFields(outside) };
-});
 
 /** Parses a scenario. Problems in the file are sorted by position, and problems in settings follow them. */
 export function parseScenario(
   text: string,
   options: ParseOptions,
-  { document, outside, fields } = prepare(text, options),
+  { document, outside } = prepare(text, options),
 ): ParseResult {
   const { file, settings = [] } = options;
   if (!document.ok) {
@@ -139,7 +124,6 @@ export function parseScenario(
   }));
   const context = {
     ...createParseContext(outside, found),
-    fields,
     ...changesIn([document.root, root], settings, options.varied ?? [], (path) =>
       declaredPathIn(root, path, options),
     ),
@@ -252,30 +236,13 @@ function readChanged(context: ScenarioContext, root: Node, options: ParseOptions
   return { scenario, problems };
 }
 
-const SECTIONS = {
-  plugins: z.unknown().optional(),
-  operations: z.unknown().optional(),
-  keyClasses: z.unknown().optional(),
-  regions: z.unknown().optional(),
-  stacks: z.unknown().optional(),
-  nodes: z.unknown().optional(),
-  network: z.unknown().optional(),
-  clients: z.unknown().optional(),
-  faults: z.unknown().optional(),
-  expect: z.unknown().optional(),
-  observe: z.unknown().optional(),
-  report: z.unknown().optional(),
-  sweep: z.unknown().optional(),
-  hunt: z.unknown().optional(),
-  unknown: z.unknown().optional(),
-};
-
 /** A time that is simulated has narrower limits than the period of an SLO. */
-const SIMULATED = { duration: field({ is: 'duration', positive: true, about: '' }).optional() };
+const WITHOUT_RATES = { ...TOP, duration: { ...TOP.duration, kind: 'duration' } } as const;
 
 function readScenario(outer: ScenarioContext, root: Node, options: ParseOptions): Scenario | undefined {
-  const fields = { ...outer.fields.top, ...SECTIONS, ...(!hasRates(root) && SIMULATED) };
-  const { values, node } = readFields(outer, root, '', fields, root.offset, groupPathHints(root));
+  const keys = hasRates(root) ? TOP : WITHOUT_RATES;
+  const top = readSettings(outer, root, '', keys, root.offset, groupPathHints(root));
+  const { values, node } = top;
   if (root.kind !== 'map') return undefined;
   const regions = readRegions(outer, node('regions'));
   const keyClasses = readKeyClasses(outer, node('keyClasses'));
@@ -294,9 +261,13 @@ function readScenario(outer: ScenarioContext, root: Node, options: ParseOptions)
   const known = { models: options.models, families: options.families, kinds: new OperationKinds(operations) };
   const sketch = sketchGroups({ ...context, duration }, node('nodes'), node('clients'), known, root.offset);
   checkKeyClassNames(context, node('keyClasses'), sketch.groups);
-  const nodes = readNodes({ ...context, duration }, sketch, readTrafficPrices(context, node('network')));
+  const nodes = readNodes(
+    { ...context, duration },
+    sketch,
+    readTrafficPrices(context, top.part('network').part('price')),
+  );
   const clients = readClients(context, sketch, nodes, end);
-  const network = readNetwork(context, node('network'), sketch.groups);
+  const network = readNetwork(context, top.part('network'), sketch.groups);
   const { faults, recurring } = readFaults(
     context,
     node('faults'),
@@ -317,12 +288,12 @@ function readScenario(outer: ScenarioContext, root: Node, options: ParseOptions)
   const observe = readExpectations(context, node('observe'), sketch.groups, nodes, measured, 'observe');
   const report = readReport(context, node('report'), options.charts);
   const unknown = readUnknown(context, root, options.settings);
-  const { question, runs, maxEvents } = values;
   if (warmUp === undefined || network === undefined) return undefined;
-  if (question === undefined || maxEvents === undefined) return undefined;
+  const { continue: isContinued = true, effort = 1, ...plainValues } = values;
+  if (values.question === undefined || values.maxEvents === undefined) return undefined;
   const name = values.name ?? nameFrom(options.file);
   const plugins = readPlugins(context, node('plugins'));
-  const head = { name, question, duration: end, warmUp: warmUp.at, warmUpBy: warmUp.by, seed, runs };
+  const head = { ...plainValues, name, duration: end, warmUp: warmUp.at, warmUpBy: warmUp.by, seed };
   const parts = {
     operations,
     plugins,
@@ -331,10 +302,10 @@ function readScenario(outer: ScenarioContext, root: Node, options: ParseOptions)
     ...(regions.length > 0 && { regions }),
     ...(keyClasses.length > 0 && { keyClasses }),
   };
-  const read = { ...parts, ...head, nodes, network, clients, faults, expect, observe, report, maxEvents };
+  const read = { ...parts, ...head, nodes, network, clients, faults, expect, observe, report } as Scenario;
   const timed = withTiming(read, root, options.models, {
-    isContinued: values.continue !== false,
-    effort: values.effort ?? 1,
+    isContinued,
+    effort,
     ...(recurring.length > 0 && { recurring: recurringOf(recurring, clients, values.duration) }),
   });
   if (recurring.length > 0) checkRecurring(context, root, timed);
@@ -361,13 +332,14 @@ function readSeed(context: ScenarioContext, node: Node | undefined): string {
   if (node.kind === 'scalar' && typeof node.value === 'string' && node.text !== '') return node.text;
   if (node.kind === 'scalar' && typeof node.value === 'number' && /^[+-]?\d+$/.test(node.text))
     return node.text;
-  // Fall back to the default seed. A value of the wrong type has already been reported.
-  if (node.kind !== 'scalar' || typeof node.value === 'boolean') return '1';
-  const hint = typeof node.value === 'number' ? `put quotes around it: "${node.text}"` : undefined;
+  const hint =
+    node.kind === 'scalar' && typeof node.value === 'number'
+      ? `put quotes around it: "${node.text}"`
+      : undefined;
   const expected = 'a string or an integer';
   context.report(node, 'seed', {
     expected,
-    received: node.text === '' ? 'an empty string' : node.text,
+    received: node.kind === 'scalar' && node.text === '' ? 'an empty string' : received(node),
     hint,
   });
   return '1';

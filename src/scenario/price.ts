@@ -1,34 +1,28 @@
 /** The prices of a node group: the key `price`. */
+
 import type { Currency } from '../analysis/cost.js';
-import { field } from '../language/field.js';
+import type { ValuesOf } from '../language/setting.js';
 import { type Amounts, type PodSpec, requestsOf } from '../sim/pods/resources.js';
 import { type Money, moneyPer } from './money.js';
 
-/** The prices that `network.price` can set for all groups. */
-export const TRAFFIC_KEYS = ['betweenZones', 'betweenRegions'] as const;
-export const PRICE_KEYS = [
-  'node',
-  'core',
-  'memory',
-  'request',
-  'execution',
-  'transfer',
-  ...TRAFFIC_KEYS,
-] as const;
-
-export interface Price extends Readonly<Record<(typeof PRICE_KEYS)[number], Money | undefined>> {
+export interface Price extends ValuesOf<typeof PRICES> {
   readonly currency: Currency;
 }
 
-const price = (kind: Parameters<typeof moneyPer>[0], example: string, about: string) =>
-  field({
-    is: moneyPer(kind, example),
+const price = (unit: Parameters<typeof moneyPer>[0], example: string, doc: string) =>
+  ({
+    kind: moneyPer(unit, example),
+    print: ({ text }: Money) => text,
     expected: `an amount such as ${example}`,
     examples: [example],
-    about,
-  }).optional();
+    optional: true,
+    // The compiled tier has no sizes of messages.
+    ...(unit !== 'bytes' && { compiles: true as const }),
+    doc,
+  }) as const;
 
-export const trafficFields = {
+/** The prices that `network.price` can set for all groups. */
+export const TRAFFIC_PRICES = {
   betweenZones: price(
     'bytes',
     '$0.02/GB',
@@ -41,7 +35,7 @@ export const trafficFields = {
   ),
 };
 
-export const priceFields = {
+export const PRICES = {
   node: price(
     'time',
     '$0.096/h',
@@ -72,8 +66,11 @@ export const priceFields = {
     '$0.09/GB',
     'The price of the data that the nodes send to other nodes and to clients.',
   ),
-  ...trafficFields,
+  ...TRAFFIC_PRICES,
 };
+
+export const TRAFFIC_KEYS = Object.keys(TRAFFIC_PRICES) as (keyof typeof TRAFFIC_PRICES)[];
+export const PRICE_KEYS = Object.keys(PRICES) as (keyof typeof PRICES)[];
 
 /** The CPU and memory for which one node pays. An amount is `undefined` if the group does not state it. */
 export function billedAmountsOf(
@@ -87,7 +84,3 @@ export function billedAmountsOf(
 /** The currency of a scenario, or `undefined` if it has no prices. */
 export const currencyIn = (nodes: readonly { readonly price?: Price }[]): Currency | undefined =>
   nodes.find(({ price }) => price !== undefined)?.price?.currency;
-
-/** Returns the prices as a scenario file writes them. */
-export const printPrice = (given: Price): Readonly<Record<string, string | undefined>> =>
-  Object.fromEntries(PRICE_KEYS.map((key) => [key, given[key]?.text]));

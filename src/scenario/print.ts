@@ -9,11 +9,11 @@
 
 import { Document, isMap, isPair, isSeq, type Node, Scalar, visit } from 'yaml';
 import type { Json } from '../kernel/json.js';
-import { printArrivals } from '../language/arrivals/index.js';
 import { printDistribution } from '../language/distributions/index.js';
-import { printKeys } from '../language/keys/index.js';
-import { LINK_DEFAULTS, type Link, printLink } from '../language/links/link.js';
+import { printLink } from '../language/links/link.js';
+import { type Mapping, printSettings, printUnlessEmpty, printValue } from '../language/print-settings.js';
 import { durationNotation, notation } from '../language/quantity-format.js';
+import type { Tree } from '../language/setting.js';
 import { consumerParamsOf } from '../model/extensions.js';
 import type { AnyModel } from '../model/model.js';
 import { OperationKinds } from '../model/operations.js';
@@ -21,20 +21,17 @@ import type { ParamSpec } from '../model/params.js';
 import type { Policy } from '../model/policy.js';
 import { CLIENT_DEFAULTS, defaultsFor, POLICY_DEFAULTS } from '../sim/calls/defaults.js';
 import { connectionInEffect, type Usage, unusedIn } from '../sim/calls/no-effect.js';
-import { printPolicy } from '../sim/calls/policy.js';
-import { printDefects } from '../sim/deployments/defects.js';
-import { printLifecycle } from '../sim/deployments/lifecycle.js';
+import { POLICY_KEYS, printPolicy } from '../sim/calls/policy.js';
+import { LIFECYCLE } from '../sim/deployments/lifecycle.js';
 import { printNodes } from '../sim/faults/fault.js';
 import { type Fault, occurrencesOf, printAction } from '../sim/faults/index.js';
 import type { RecurringFault } from '../sim/faults/recurring.js';
 import { printRate } from '../sim/faults/recurring.js';
-import { printPod } from '../sim/pods/resources.js';
 import { SESSION_DEFAULTS } from '../sim/sessions/spec.js';
 import { OTHER, printSteps } from '../sim/steps/index.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
 import { printTransaction } from '../sim/workload/transaction-kinds/index.js';
-import { printScript } from '../sim/workload/transaction-kinds/script.js';
-import { printConnections } from '../sim/world/server-connections.js';
+import { CONNECTIONS } from '../sim/world/server-connections.js';
 import { unusedParams } from './applies-when.js';
 import { groupsCalledBy } from './called-groups.js';
 import { withConnectionsInEffect } from './connection-usage.js';
@@ -42,11 +39,14 @@ import { hasEqualNodes } from './defaults/balance.js';
 import { untimedCallees } from './defaults/timeouts.js';
 import { isStatistical } from './expectations/bounded.js';
 import { printKeyClasses } from './key-classes.js';
+import { CLIENT } from './keys/client.js';
+import { NETWORK } from './keys/network.js';
+import { NODE, VERSION } from './keys/node.js';
+import { TOP } from './keys/top.js';
 import { stepsOf, type Version } from './node-group.js';
 import { printClientPlacement, printPlacement } from './places/placement.js';
 import { printRegions } from './places/regions.js';
 import { type CountOf, calleesOf, usageByClients, usageByNodes } from './policy-usage.js';
-import { printPrice } from './price.js';
 import { defaultSettings } from './read/params.js';
 import { NOT_WITH_SCHEDULE } from './read/schedule.js';
 import { NOT_WITH_SCRIPT } from './read/script.js';
@@ -57,11 +57,6 @@ import type { NodeGroup, ParamSetting, Scenario } from './scenario.js';
 import { printBandwidth, printSizes, sizedOperations } from './sizes.js';
 import { withoutDefaultStart } from './time-of-day.js';
 import { entriesOf } from './timing.js';
-
-/** The data to write as YAML; `undefined` is omitted. */
-export type Tree = Json | undefined | readonly Tree[] | { readonly [key: string]: Tree };
-
-type Fields = Readonly<Record<string, Tree>>;
 
 /** Prints a scenario. `models` provide the units of parameters. */
 export function printScenario(scenario: Scenario, models: ReadonlyMap<string, AnyModel>): string {
@@ -76,31 +71,22 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
     withConnectionsInEffect(withTimeouts(group, models), scenario, models, slots.has(group.name)),
   );
   const kinds = new OperationKinds(Object.fromEntries(declared));
-  const tree: Tree = {
-    plugins: unlessEmpty(scenario.plugins),
-    name: scenario.name,
-    question: unless(scenario.question, ''),
+  const tree = printSettings(TOP, scenario, {
     ...timesTree(scenario),
     seed: scenario.seed,
-    runs: scenario.runs,
-    maxEvents: unless(scenario.maxEvents, 250_000_000),
-    unknown: undefined,
+    plugins: unlessEmpty(scenario.plugins),
     operations: unlessEmpty(Object.fromEntries(declared)),
     keyClasses: scenario.keyClasses && printKeyClasses(scenario.keyClasses),
     regions: scenario.regions && printRegions(scenario.regions),
     nodes: Object.fromEntries(
       nodes.map((group) => [
         group.name,
-        { ...nodeTree(group, models, countOf), ...printSizes(group, kinds, servedBy(group)) },
+        nodeTree(group, models, countOf, printSizes(group, kinds, servedBy(group))),
       ]),
     ),
-    network: unlessEmpty({
-      ...withoutDefaults(network),
-      zoneLatency: network.zoneLatency === undefined ? undefined : durationNotation(network.zoneLatency),
-      zoneBandwidth: network.zoneBandwidth && notation('bandwidth', network.zoneBandwidth),
-      regionBandwidth: network.regionBandwidth && notation('bandwidth', network.regionBandwidth),
-      links: unlessEmpty(network.links.map(ruleTree)),
-    }),
+    network: unlessEmpty(
+      printSettings(NETWORK, network, { links: unlessEmpty(network.links.map(ruleTree)) }),
+    ),
     clients: unlessEmpty(
       Object.fromEntries(
         withoutDefaultStart(scenario).map((g) => [
@@ -116,7 +102,7 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
     expect: unlessEmpty(scenario.expect.map(({ text }) => text)),
     observe: unlessEmpty(scenario.observe.map(({ text }) => text)),
     report: unlessEmpty(scenario.report),
-  };
+  });
   return toYaml({ ...tree, unknown: unlessEmpty(unknownTree(scenario, tree)) });
 }
 
@@ -203,8 +189,6 @@ const unless = <T extends Json>(value: T, byDefault: T): T | undefined =>
 const unlessEmpty = (tree: { readonly [key: string]: Tree } | readonly Tree[]): Tree =>
   Object.values(tree).every((value) => value === undefined) ? undefined : tree;
 
-const amount = (value: number): string | number => (value === Infinity ? 'unlimited' : value);
-
 /** Removes the policy properties that have no effect, because the parser would reject them. */
 function inEffect<P extends Partial<Policy>>(policy: P, usage: Usage): P {
   const unused = unusedIn(policy, usage).map(({ key }) => [
@@ -223,7 +207,12 @@ function paramsInEffect(model: AnyModel, params: NodeGroup['params']): NodeGroup
     : paramsInEffect(model, Object.fromEntries(rest));
 }
 
-export function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>, countOf: CountOf): Fields {
+export function nodeTree(
+  group: NodeGroup,
+  models: ReadonlyMap<string, AnyModel>,
+  countOf: CountOf,
+  sizes = {},
+): Mapping {
   const model = models.get(group.model);
   const spec: Readonly<Record<string, ParamSpec>> = model?.params ?? {};
   const used = model?.appliesWhen ? paramsInEffect(model, group.params) : group.params;
@@ -233,13 +222,14 @@ export function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>
     .map(([name, setting]) => [name, paramTree(setting, spec[name])] as const);
   // A queue without consumers has to say so.
   const [unconsumed] = groupsCalledBy(group).length === 0 ? consumerParamsOf(model) : [];
-  return {
-    ...(group.env ? { code: group.model, env: unlessEmpty(group.env) } : { model: group.model }),
+  // Shrinking may have removed the model that resized the group.
+  const changesSize = countOf(group.name) !== group.count;
+  return printSettings(NODE, group, {
+    ...(group.env && { model: undefined, code: group.model, env: unlessEmpty(group.env) }),
     files: group.files,
-    count: unless(group.count, 1),
-    placement: group.placement && printPlacement(group.placement, countOf(group.name) !== group.count),
+    placement: group.placement && printPlacement(group.placement, changesSize),
     params: unlessEmpty({ ...Object.fromEntries(params), ...(unconsumed && { [unconsumed]: [] }) }),
-    ...printPod(group),
+    ...sizes,
     calls: unlessEmpty(
       Object.fromEntries(
         Object.entries(group.calls)
@@ -250,33 +240,22 @@ export function nodeTree(group: NodeGroup, models: ReadonlyMap<string, AnyModel>
           ]),
       ),
     ),
-    connections: group.connections && unlessEmpty(printConnections(group.connections)),
-    // Shrinking may have removed the model that resized the group.
+    connections: group.connections && printUnlessEmpty(CONNECTIONS, group.connections),
     lifecycle:
-      group.lifecycle && countOf(group.name) !== group.count
-        ? (unlessEmpty(printLifecycle(group.lifecycle)) ?? (restartsAsPods(group) ? {} : undefined))
+      group.lifecycle && changesSize
+        ? (printUnlessEmpty(LIFECYCLE, group.lifecycle) ?? (restartsAsPods(group) ? {} : undefined))
         : undefined,
     bandwidth: group.bandwidth && printBandwidth(group.bandwidth),
-    price: group.price && unlessEmpty(printPrice(group.price)),
     versions:
-      group.versions && countOf(group.name) !== group.count
+      group.versions && changesSize
         ? Object.fromEntries(group.versions.map((each) => [each.name, versionTree(each, spec)]))
         : undefined,
-    never: group.never,
-    clock: unlessEmpty({
-      offset: unless(printDistribution(group.clock.offset), '0s'),
-      drift: unless(printDistribution(group.clock.drift, 'ratio'), '0'),
-    }),
-    disk: unlessEmpty({
-      sync: unless(printDistribution(group.disk.sync), '1ms'),
-      onCrash: unless(group.disk.onCrash, 'tear'),
-    }),
-  };
+  });
 }
 
 function versionTree({ params, defects }: Version, spec: Readonly<Record<string, ParamSpec>>): Tree {
   const overrides = Object.entries(params).map(([name, setting]) => [name, paramTree(setting, spec[name])]);
-  return { params: unlessEmpty(Object.fromEntries(overrides)), ...printDefects(defects) };
+  return printSettings(VERSION, defects, { params: unlessEmpty(Object.fromEntries(overrides)) });
 }
 
 const isOffByDefault = (setting: ParamSetting, spec: ParamSpec | undefined): boolean =>
@@ -285,20 +264,7 @@ const isOffByDefault = (setting: ParamSetting, spec: ParamSpec | undefined): boo
 /** Returns the value of a model parameter in the notation of scenario files. */
 export function paramTree(setting: ParamSetting, spec: ParamSpec | undefined): Tree {
   if (typeof setting === 'object') return paramSection(setting);
-  if (setting === spec?.none) return 'none';
-  if (setting === Infinity) return 'unlimited';
-  if (typeof setting !== 'number' || spec === undefined) return setting;
-  const { kind } = spec;
-  switch (kind) {
-    case 'duration':
-    case 'ratio':
-    case 'rate':
-    case 'size':
-    case 'bandwidth':
-      return notation(kind, setting);
-    default:
-      return setting;
-  }
+  return printValue(setting, spec ?? { kind: 'json' });
 }
 
 function paramSection(setting: Extract<ParamSetting, object>): Tree {
@@ -337,19 +303,11 @@ function ruleTree({ from, to, both, ...link }: Scenario['network']['links'][numb
   };
 }
 
-/** Returns the link properties that differ from their defaults. */
-const withoutDefaults = (network: Link): Tree & object =>
-  Object.fromEntries(
-    Object.entries(printLink(network)).filter(
-      ([key, value]) => value !== LINK_DEFAULTS[key as keyof Link] && network[key as keyof Link] !== 0,
-    ),
-  );
-
 export function clientTree(
   group: ClientGroup,
   { nodes, duration, timing, operations: declared }: Scenario,
   models: ReadonlyMap<string, AnyModel>,
-): Fields {
+): Mapping {
   const called = nodes.find(({ name }) => name === group.target);
   const target = models.get(called?.model ?? '');
   const transactions = Object.entries(group.transactions ?? {}).map(([f, kind]) => [
@@ -357,42 +315,27 @@ export function clientTree(
     printTransaction(kind),
   ]);
   const operations = group.operations.map(({ f, weight }) => [f, notation('ratio', weight)]);
-  return {
-    count: unless(group.count, 1),
+  return printSettings(CLIENT, group, {
     placement: group.placement && printClientPlacement(group.placement, group.count),
-    target: group.target,
-    driver: group.driver,
     sessions: group.sessions?.count,
     rampUp: unless(durationNotation(group.sessions?.rampUp ?? 0), '0s'),
-    arrivals: printArrivals(group.arrivals),
     operations: Object.fromEntries(operations),
     transactions: unlessEmpty(Object.fromEntries(transactions)),
-    restarts: unless(amount(group.restarts ?? 0), 0),
     ...printSizes(group, new OperationKinds(declared), sizedOperations(group)),
-    keys: printKeys(group.keys),
     keyClass: group.keys.only?.name,
     object: unless(group.object, inferredObject(group)),
+    ...omitting(Object.keys(POLICY_KEYS)),
     ...printPolicy({ like: group.like, timeout: group.timeout }, { like: 'none' }),
     ...(target && hasEqualNodes(target) && !group.sessions && printPolicy({ balance: group.balance })),
     ...printPolicy(group, group.sessions ? SESSION_DEFAULTS : defaultsFor(CLIENT_DEFAULTS, target, called)),
-    priority: group.priority,
-    from: unless(durationNotation(group.from), '0s'),
     until:
       group.until === duration && !timing?.ending.includes(group.name)
         ? undefined
         : durationNotation(group.until),
-    maxInFlight: unless(group.maxInFlight, Infinity),
-    maxOperations: unless(amount(group.maxOperations), 'unlimited'),
-    history: unless(group.history, true),
-    ...(group.maxOperations === 0 &&
-      group.sessions &&
-      Object.fromEntries(['arrivals', ...NOT_WHEN_LISTENING].map((key) => [key, undefined]))),
-    ...(group.script && {
-      ...Object.fromEntries(NOT_WITH_SCRIPT.map((key) => [key, undefined])),
-      script: printScript(group.script),
-    }),
+    ...(group.maxOperations === 0 && group.sessions && omitting(['arrivals', ...NOT_WHEN_LISTENING])),
+    ...(group.script && omitting(NOT_WITH_SCRIPT)),
     ...(group.schedule && {
-      ...Object.fromEntries(NOT_WITH_SCHEDULE.map((key) => [key, undefined])),
+      ...omitting(NOT_WITH_SCHEDULE),
       schedule: group.schedule.map(({ at, client, f, key, value, to }) => ({
         at: durationNotation(at),
         client: group.count === 1 ? undefined : client,
@@ -402,8 +345,11 @@ export function clientTree(
         to: oneOrList(to.map((number) => `${group.target}/${number}`)),
       })),
     }),
-  };
+  });
 }
+
+const omitting = (keys: readonly string[]): Mapping =>
+  Object.fromEntries(keys.map((key) => [key, undefined]));
 
 const oneOrList = (names: readonly string[]): Tree => (names.length > 1 ? names : names[0]);
 
@@ -422,7 +368,7 @@ function printWarmUp({ warmUp, warmUpBy }: Scenario): string {
   }
 }
 
-function timesTree(scenario: Scenario): Fields {
+function timesTree(scenario: Scenario): Mapping {
   const { open = [], isContinued = true, effort = 1, recurring } = scenario.timing ?? {};
   const isOpen = open.includes('duration');
   const warmUp = printWarmUp(scenario);

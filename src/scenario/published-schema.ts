@@ -21,9 +21,9 @@ import { result } from '../analysis/results/result.js';
 import { steadiness } from '../analysis/results/steadiness.js';
 import { comparisonResult, sizingResult, sweepResult } from '../analysis/results/sweep.js';
 import { system } from '../analysis/results/system.js';
+import type { Schema } from '../language/setting.js';
 import { datasetsOf } from './family.js';
 import { fileJsonSchema } from './json-schema.js';
-import type { Schema } from './params-schema.js';
 import type { Family } from './scenario.js';
 
 /** Returns the schema of a scenario file. Its `$defs` also contain the schemas of the commands' JSON output. */

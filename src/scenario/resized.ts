@@ -3,7 +3,7 @@ import { type Allocatable, hostsNodes, resizes } from '../model/control-plane.js
 import type { AnyModel } from '../model/model.js';
 import { CORES } from '../sim/pods/resources.js';
 import type { NodeGroup } from './node-group.js';
-import { ZONES_DEFAULT } from './places/fields.js';
+import { ZONES_DEFAULT } from './places/keys.js';
 import { visible } from './read/params.js';
 
 type Stated = Pick<NodeGroup, 'name' | 'count' | 'params'> & {

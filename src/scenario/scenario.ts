@@ -19,6 +19,7 @@ import type { KeyClass } from '../language/keys/classes.js';
 import type { Link } from '../language/links/link.js';
 import type { OwnKeyword } from '../language/outside.js';
 import type { Selector } from '../language/selectors/selector.js';
+import type { DataOf } from '../language/setting.js';
 import type { Proposal } from '../model/change.js';
 import type { AnyModel } from '../model/model.js';
 import type { DeclaredOperations } from '../model/operations.js';
@@ -30,17 +31,22 @@ import type { FamilyObserver } from '../sim/world/observed-run.js';
 import type { Unstated } from './defaults/unstated.js';
 import type { Expectation } from './expectations/index.js';
 import type { Doubt } from './expectations/keyword.js';
+import type { WarmUpBy } from './expression/warm-up.js';
+import type { NETWORK } from './keys/network.js';
+import type { TOP } from './keys/top.js';
 import type { NodeGroup } from './node-group.js';
 import type { Timing } from './stated-times.js';
 import type { Varied } from './vary.js';
 
-export interface Scenario {
+/** The keys that a scenario holds in another form than the parser reads them. */
+type Derived = 'name' | 'duration' | 'continue' | 'effort' | 'warmUp' | 'network';
+
+export interface Scenario extends DataOf<typeof TOP, Derived> {
   /** Paths of the user's modules, each of which exports a family or a keyword. */
   readonly plugins: readonly string[];
   /** The families that the scenario was parsed with: first the built-in families, then the families from `plugins`. */
   readonly families: readonly Family[];
   readonly name: string;
-  readonly question: string;
   /** End of the run. */
   readonly duration: Instant;
   /** Operations scheduled before this time are not measured. For an automatic warm-up, it is 0 until pilot runs set it. */
@@ -54,8 +60,6 @@ export interface Scenario {
    */
   readonly stopsIfHopeless?: false | { readonly factor: number; readonly misses: number };
   readonly seed: string;
-  /** The number of runs, if the file fixes it. */
-  readonly runs: number | undefined;
   /** The operation names that are declared as reads or writes. */
   readonly operations: DeclaredOperations;
   /** Absent if the scenario has no classes of keys. */
@@ -77,8 +81,6 @@ export interface Scenario {
   readonly unstated?: readonly Unstated[];
   /** The names of the charts to draw. If the list is empty, all applicable charts are drawn. */
   readonly report: readonly string[];
-  /** Maximum number of events; a run that exceeds it is inconclusive. */
-  readonly maxEvents: number;
 }
 
 /** The parts of a family, as `defineFamily` returns them. Worker threads refer to a family by its name. */
@@ -194,28 +196,10 @@ export interface Preparation {
   readonly facts: ReadonlyMap<string, unknown>;
 }
 
-/** How the end of the warm-up is determined. It is either a fixed time or found by pilot runs. */
-export type WarmUpBy =
-  | { readonly kind: 'time' }
-  /** The warm-up ends after `count` client operations in total. Without clients, jobs at all resources are counted. */
-  | { readonly kind: 'operations'; readonly count: number; readonly found: WarmUpFound }
-  /**
-   * The warm-up ends at the MSER-5 truncation point of the latencies. Without clients, response times at resources are
-   * used.
-   */
-  | { readonly kind: 'mser-5'; readonly found: WarmUpFound };
-
-/** The outcome of the pilot runs. `late` means that the warm-up ends in the second half of the run, or never. */
-export type WarmUpFound = 'not yet' | 'found' | 'late' | 'too few';
-
+export type { WarmUpBy, WarmUpFound } from './expression/warm-up.js';
 export type { NodeGroup, ParamSetting } from './node-group.js';
 
-export interface Network extends Link {
-  /** The median one-way latency between the zones of a region, if the scenario states it. */
-  readonly zoneLatency?: Duration;
-  /** The bytes per second that all traffic from one zone, or region, to another shares. */
-  readonly zoneBandwidth?: number;
-  readonly regionBandwidth?: number;
+export interface Network extends DataOf<typeof NETWORK, 'price'> {
   /** Overrides for specific links. The first rule that matches both ends applies. */
   readonly links: readonly (Link & {
     readonly from: Selector;

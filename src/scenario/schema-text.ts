@@ -4,9 +4,10 @@
  * A shared part is named after its least deeply nested use, such as `params.service.servers`. The name does not depend on
  * the contents of the part, so an edit to the part changes none of the references to it.
  */
+
 import type { Json } from '../kernel/json.js';
-import { quantityPattern } from '../language/field.js';
-import type { Schema } from './params-schema.js';
+import type { Schema } from '../language/setting.js';
+import { quantityPattern } from './setting-schema.js';
 
 interface Part {
   readonly name: string;

@@ -1,9 +1,7 @@
 /** The keys `requestSize`, `responseSize` and `bandwidth` of a group, and what follows from them for other groups. */
 
-import { distribution } from '../language/distributions/field.js';
 import { printDistribution } from '../language/distributions/index.js';
-import { field } from '../language/field.js';
-import type { Outside } from '../language/outside.js';
+import { distribution } from '../language/distributions/setting.js';
 import { parseQuantity } from '../language/quantity.js';
 import { notation } from '../language/quantity-format.js';
 import type { AnyModel } from '../model/model.js';
@@ -25,13 +23,10 @@ import { groupsCalledBy, reachedFrom } from './called-groups.js';
 import { stepsOf } from './node-group.js';
 import type { NodeGroup, Scenario } from './scenario.js';
 
-export const sizeField = (outside: Outside) =>
-  distribution('size', 'A size such as 20kB, or a distribution.', outside);
-
-export const bandwidthFields = {
-  in: field({ is: 'bandwidth', positive: true, about: 'The bandwidth at which a node receives.' }).optional(),
-  out: field({ is: 'bandwidth', positive: true, about: 'The bandwidth at which a node sends.' }).optional(),
-};
+export const SIZE = {
+  ...distribution('size', 'A size such as 20kB, or a distribution.'),
+  optional: true,
+} as const;
 
 /** The operations for which a client group can state sizes. */
 export const sizedOperations = ({

@@ -19,7 +19,7 @@ type Graph = ReadonlyMap<string, readonly string[]>;
 const MAY_IMPORT = {
   'src/kernel': [],
   'src/model': ['src/kernel'],
-  'src/language': ['src/kernel'],
+  'src/language': ['src/kernel', 'src/model/(change|params).ts'],
   'src/analysis': ['src/kernel', 'src/language'],
   'src/sim': ['src/(kernel|model|language|analysis)'],
   'src/scenario': ['src/(kernel|model|language|analysis|sim)'],

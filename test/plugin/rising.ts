@@ -7,7 +7,7 @@ export default defineKeyword(
     name: 'rising',
     about: 'The longer, the likelier.',
     example: 'rising(5ms)',
-    arguments: { high: { is: 'amount' } },
+    arguments: { high: { kind: 'amount' } },
     law: ({ high }) => ({
       quantile: (u) => high * Math.sqrt(u),
       below: (x) => (x / high) ** 2,

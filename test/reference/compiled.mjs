@@ -1,6 +1,10 @@
-/** The reference page of the compiled tier, from the lists by which the engine is chosen. */
+/** The reference page of the compiled tier, from the declarations by which the engine is chosen. */
 import { builtinFamilies } from '../../dist/models/index.js';
-import { ACCEPTED } from '../../dist/src/experiment/run/simulate/engine.js';
+import { FAULTS } from '../../dist/src/experiment/run/simulate/engine.js';
+import { LINK } from '../../dist/src/language/links/link.js';
+import { CLIENT } from '../../dist/src/scenario/keys/client.js';
+import { NODE, VERSION } from '../../dist/src/scenario/keys/node.js';
+import { POLICY_KEYS } from '../../dist/src/sim/calls/policy.js';
 import { FIELDS } from '../../dist/src/sim/compiled/program.js';
 import { code, table } from './markdown.mjs';
 
@@ -10,9 +14,18 @@ const list = (names) => [...names].sort().map(code).join(', ');
 const cellsOf = ({ any, only }, omitted = []) =>
   [any, Object.keys(only)].map((names) => list(names.filter((name) => !omitted.includes(name))));
 
+/** The same cells for declared keys. */
+const cellsOfKeys = (declared, omitted) => {
+  const namesOf = (test) => Object.keys(declared).filter((name) => test(declared[name]));
+  const hasDefault = (setting) => (setting.default ?? setting.implied) !== undefined;
+  const any = namesOf(({ compiles }) => compiles === true);
+  const some = namesOf((setting) => setting.compiles !== true && (setting.compiles || hasDefault(setting)));
+  return [any, some].map((names) => list(names.filter((name) => !omitted?.includes(name))));
+};
+
 export function compiledPage() {
-  const { LINK, LIFECYCLE, PRICE, VERSION, GROUP, POLICY, CLIENTS, FAULTS } = ACCEPTED;
   const lowerings = builtinFamilies.flatMap((family) => family.lowerings);
+  const parts = Object.keys(NODE).filter((key) => NODE[key].keys && NODE[key].compiles);
   const titles = ['any value', 'only some values'];
   return [
     '# What compiles',
@@ -33,16 +46,12 @@ export function compiledPage() {
     table(
       ['part', ...titles],
       [
-        [
-          'a node group',
-          ...cellsOf(GROUP, ['name', 'model', 'params', 'calls', 'lifecycle', 'price', 'versions']),
-        ],
-        ['its `lifecycle`', ...cellsOf(LIFECYCLE)],
-        ['its `price`', ...cellsOf(PRICE, ['currency'])],
-        ['one of its `versions`', ...cellsOf(VERSION)],
-        ['a client group', ...cellsOf(CLIENTS, ['name', ...POLICY.any, ...Object.keys(POLICY.only)])],
-        ['a call policy', ...cellsOf(POLICY)],
-        ['the network, or a link', ...cellsOf(LINK)],
+        ['a node group', ...cellsOfKeys(NODE, ['model', 'params', 'calls', 'versions', ...parts])],
+        ...parts.map((key) => [`its \`${key}\``, ...cellsOfKeys(NODE[key].keys)]),
+        ['one of its `versions`', ...cellsOfKeys(VERSION)],
+        ['a client group', ...cellsOfKeys(CLIENT, [...Object.keys(POLICY_KEYS), 'restarts'])],
+        ['a call policy', ...cellsOfKeys(POLICY_KEYS)],
+        ['the network, or a link', ...cellsOfKeys(LINK)],
       ],
     ),
     '## Steps',

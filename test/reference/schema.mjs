@@ -1,8 +1,6 @@
-/** The JSON Schema of scenario files, and the tables that describe its mappings. */
 import { builtinFamilies } from '../../dist/models/index.js';
 import { chartNames } from '../../dist/reports/charts/index.js';
 import { quantityPattern } from '../../dist/src/language/field.js';
-import { LARGE_NUMBER } from '../../dist/src/language/large-number.js';
 import { scenarioJsonSchema } from '../../dist/src/scenario/published-schema.js';
 import { anchorOf, code, plain, table } from './markdown.mjs';
 
@@ -53,9 +51,6 @@ export const QUANTITIES = {
 const quantities = new Map(Object.entries(QUANTITIES).map(([kind, name]) => [quantityPattern(kind), name]));
 quantities.set(quantityPattern('time'), QUANTITIES.duration);
 
-/** The start of a pattern that also accepts a keyword such as `unlimited`. */
-const KEYWORD_FIRST = /^\^\\s\*(\w+)\\s\*\$\|/;
-
 /** Describes the values that a property accepts. `up` is the path from the page to docs/reference. */
 function valueText(property, up) {
   const { $ref, enum: choices, anyOf, type, pattern, items, properties, minimum, maximum } = property;
@@ -64,9 +59,6 @@ function valueText(property, up) {
   if ($ref !== undefined) return link(...PARTS[$ref.replace('#/$defs/', '')]);
   if (property.const !== undefined) return code(property.const);
   if (choices !== undefined) return [...new Set(choices.map(String))].map(code).join(', ');
-  const keyword = KEYWORD_FIRST.exec(pattern)?.[1];
-  if (keyword !== undefined)
-    return `${inner({ type: 'string', pattern: pattern.replace(KEYWORD_FIRST, '') })}, or ${code(keyword)}`;
   const quantity = quantities.get(pattern);
   if (quantity !== undefined) return link('scenario.md', quantity, quantity.toLowerCase());
   if (properties !== undefined) return 'mapping, described below';
@@ -77,9 +69,7 @@ function valueText(property, up) {
   if (anyOf !== undefined) {
     if (anyOf[1]?.type === 'array' && anyOf[0].type !== 'integer')
       return `${inner(anyOf[0])}, or a list of them`;
-    // A suffix, as in 10k, is only another notation of the number.
-    const forms = anyOf.filter((each) => each.type !== 'string' || each.pattern !== LARGE_NUMBER);
-    return [...new Set(forms.map(inner))].join(', or ');
+    return [...new Set(anyOf.map(inner))].join(', or ');
   }
   if (String(type) === 'object,array') return `mapping, described below, or a list: ${inner(items)}`;
   if (type === 'array') return !items ? 'list' : `list: ${inner(items)}`;
@@ -88,7 +78,7 @@ function valueText(property, up) {
     const most = maximum === undefined || maximum >= Number.MAX_SAFE_INTEGER ? ' or more' : ` to ${maximum}`;
     return minimum === undefined ? 'integer' : `integer, ${minimum}${most}`;
   }
-  if (type === 'number') return 'number';
+  if (String(type) === 'number,string') return 'number';
   if (property.title !== undefined) return plain(property.title);
   if (type === 'string') return 'text';
   if (type === undefined) return 'any value';

@@ -1,7 +1,7 @@
 /** The printed JSON Schema defines repeated parts once, and means the same as the schema that it was printed from. */
 import { expect, test } from 'vitest';
 import { builtinFamilies } from '../../models/index.js';
-import type { Schema } from '../../src/scenario/params-schema.js';
+import type { Schema } from '../../src/language/setting.js';
 import { scenarioJsonSchema } from '../../src/scenario/published-schema.js';
 import { schemaText } from '../../src/scenario/schema-text.js';
 

@@ -1,6 +1,5 @@
 /** Parses the cache headers of an HTTP response from a list such as `[max-age=60, set-cookie]` or from a single string. */
 
-import * as z from 'zod';
 import type { ListProblem } from '../../../src/model/index.js';
 import { didYouMean, oneOf } from '../../../src/plugin.js';
 import { HEADERS, takesSeconds } from '../http-head.js';
@@ -30,13 +29,15 @@ export function readHeaders(given: unknown): readonly string[] | ListProblem {
   return tokens;
 }
 
-export const headersField = (doc: string): z.ZodType<readonly string[]> =>
-  z
-    .union([z.string(), z.array(z.string())], { error: EXPECTED })
-    .transform((given, context) => {
+export const headersField = (doc: string) =>
+  ({
+    kind: 'custom',
+    parse(given: unknown) {
       const read = readHeaders(given);
-      if (!('expected' in read)) return read;
-      context.addIssue({ code: 'custom', message: read.expected, params: { ...read } });
-      return z.NEVER;
-    })
-    .meta({ description: doc });
+      return 'expected' in read
+        ? ({ ok: false, problem: { ...read, offset: 0 } } as const)
+        : ({ ok: true, value: read } as const);
+    },
+    schema: { anyOf: [{ type: 'string' }, { type: 'array', items: { type: 'string' } }] },
+    doc,
+  }) as const;

@@ -3,9 +3,7 @@
 import type { Duration } from '../../../src/model/index.js';
 import {
   applyEffect,
-  byDefault,
   durationNotation,
-  field,
   generateTargets,
   hitsNodes,
   type OnNodes,
@@ -32,20 +30,25 @@ export const respond = hitsNodes<Respond>({
   example: 'respond: origin, status: 503',
   hits: `The ${ORIGIN} nodes whose responses are replaced during the fault. If several such faults overlap, the one that started last applies. Hunts generate this fault only if it is listed under "kinds".`,
   hitsModel: ORIGIN,
-  fields: () => ({
-    status: byDefault(field({ is: 'count', min: 200, max: 599, about: 'The HTTP status.' }), 200),
-    headers: headersField(
-      'The cache headers of the response, such as [max-age=60, set-cookie]. The default is no headers.',
-    ).optional(),
-    close: byDefault(
-      field({ is: 'flag', about: 'Closes the connection after the service time, without responding.' }),
-      false,
-    ),
-    service: field({
-      is: 'duration',
-      about: 'The service time of a response. The default is the normal service time of the origin.',
-    }).optional(),
-  }),
+  fields: {
+    status: { kind: 'count', min: 200, max: 599, default: 200, doc: 'The HTTP status.' },
+    headers: {
+      ...headersField(
+        'The cache headers of the response, such as [max-age=60, set-cookie]. The default is no headers.',
+      ),
+      optional: true,
+    },
+    close: {
+      kind: 'flag',
+      default: false,
+      doc: 'Closes the connection after the service time, without responding.',
+    },
+    service: {
+      kind: 'duration',
+      optional: true,
+      doc: 'The service time of a response. The default is the normal service time of the origin.',
+    },
+  },
   read: ({ status, headers = [], close, service }, nodes) => ({
     kind: 'respond',
     nodes,

@@ -69,7 +69,7 @@ export const ifLeader: StepKeyword<IfLeader> & Guard = {
 };
 
 const readElection = (args: string, groups: Groups): Read<string> =>
-  andThen(readStepArguments(args, { service: { is: 'name' } } as const, CALL), ({ service }) =>
+  andThen(readStepArguments(args, { service: { kind: 'name' } } as const, CALL), ({ service }) =>
     readService(service, groups, unsuited),
   );
 

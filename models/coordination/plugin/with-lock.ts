@@ -45,9 +45,9 @@ interface Compiled extends Arguments {
 
 const CALL = 'with lock(locks)';
 const ARGUMENTS = {
-  service: { is: 'name' },
-  name: { is: 'name', optional: true },
-  wait: { is: 'duration', unlimited: true, byDefault: 'unlimited' },
+  service: { kind: 'name' },
+  name: { kind: 'name', optional: true },
+  wait: { kind: 'duration', unlimited: true, default: 'unlimited' },
 } as const;
 
 export const withLock: StepKeyword<WithLock> & Guard = {

@@ -4,7 +4,8 @@
  * Generators choose their targets with `canDraw`, but a fault can also reach a second group, such as the other end of a link.
  */
 
-import { contradictionOf, LOSS } from '../../scenario/never.js';
+import { LOSS } from '../../scenario/keys/never.js';
+import { contradictionOf } from '../../scenario/never.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { groupOf, union } from '../../sim/faults/generate/nodes.js';
 import type { Fault, FaultAction } from '../../sim/faults/index.js';

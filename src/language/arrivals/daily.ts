@@ -167,7 +167,7 @@ const READERS: Readonly<Record<string, (given: Expression) => Read<number>>> = {
 };
 
 function readPeak(given: Expression): Read<number> {
-  const peak = readValue(given, { is: 'number', min: 1, max: PEAK_MAX }, { name: 'peak' });
+  const peak = readValue(given, { kind: 'number', min: 1, max: PEAK_MAX }, { name: 'peak' });
   const hint = 'peak is the highest rate divided by the mean rate, as in peak=3';
   return peak.ok ? peak : fail(given, `a peak factor from 1 to ${PEAK_MAX}`, show(given), hint);
 }

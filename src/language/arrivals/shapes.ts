@@ -9,10 +9,10 @@ interface Shape extends Keyword {
   read(call: Call): Read<Profile>;
 }
 
-const RATE = { is: 'rate' } as const;
-const LENGTH = { is: 'duration', positive: true } as const;
-const RAMP = { from: RATE, to: RATE, over: LENGTH, at: { is: 'duration', byDefault: '0s' } } as const;
-const SPIKE = { base: RATE, peak: RATE, at: { is: 'duration' }, for: LENGTH } as const;
+const RATE = { kind: 'rate' } as const;
+const LENGTH = { kind: 'duration', positive: true } as const;
+const RAMP = { from: RATE, to: RATE, over: LENGTH, at: { kind: 'duration', default: '0s' } } as const;
+const SPIKE = { base: RATE, peak: RATE, at: { kind: 'duration' }, for: LENGTH } as const;
 
 const ramp: Shape = {
   name: 'ramp',

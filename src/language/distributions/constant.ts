@@ -8,7 +8,7 @@ const keyword = plainKeyword<Constant>({
   name: 'constant',
   about: 'A fixed value. You can also write the value alone, as in 5ms.',
   example: 'constant(5ms)',
-  arguments: { value: { is: 'amount' } },
+  arguments: { value: { kind: 'amount' } },
   law: ({ value }) => constantLaw(value),
 });
 

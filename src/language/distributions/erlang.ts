@@ -18,7 +18,7 @@ export const erlang = plainKeyword<Erlang>({
   about:
     'The sum of several exponential phases, which varies less than a single exponential. The arguments are the number of phases and the mean of the sum.',
   example: 'erlang(3, 20ms)',
-  arguments: { shape: { is: 'count', min: 1, max: PHASES_MAX }, mean: { is: 'amount', positive: true } },
+  arguments: { shape: { kind: 'count', min: 1, max: PHASES_MAX }, mean: { kind: 'amount', positive: true } },
   law: ({ shape, mean }) => (shape === 1 ? exponentialLaw(mean) : erlangLaw(shape, mean)),
 });
 

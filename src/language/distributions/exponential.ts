@@ -8,7 +8,7 @@ export const exponential = plainKeyword<Exponential>({
   name: 'exponential',
   about: 'The exponential distribution with the given mean.',
   example: 'exponential(20ms)',
-  arguments: { mean: { is: 'amount', positive: true } },
+  arguments: { mean: { kind: 'amount', positive: true } },
   law: ({ mean }) => exponentialLaw(mean),
 });
 

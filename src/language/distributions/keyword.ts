@@ -1,8 +1,8 @@
 /** Defines distributions whose arguments are all numbers. */
 import { invariant } from '../../kernel/invariant.js';
-import { type ArgumentSpec, type ArgumentSpecs, isInRange } from '../argument-spec.js';
 import { andThen, readArguments } from '../arguments.js';
 import { fail, ok, show } from '../expression.js';
+import { isInRange, type Setting, type Settings } from '../setting.js';
 import type { Law } from './law.js';
 import type { DistributionKeyword } from './types.js';
 
@@ -13,7 +13,7 @@ interface Plain<D extends { readonly kind: string }> {
   readonly about: string;
   readonly example: string;
   /** The distribution's arguments, in positional order. */
-  readonly arguments: Readonly<Record<Exclude<keyof D, 'kind'>, ArgumentSpec>>;
+  readonly arguments: Readonly<Record<Exclude<keyof D, 'kind'>, Setting>>;
   /** Whether to print `name=value`. */
   readonly named?: true;
   /** Validates the combination of arguments. If it is invalid, returns the `expected` text of the error. */
@@ -24,7 +24,7 @@ interface Plain<D extends { readonly kind: string }> {
 /** Defines a distribution whose arguments are all numbers. */
 export function plainKeyword<D extends { readonly kind: string }>(plain: Plain<D>): DistributionKeyword<D> {
   const { name, example, named, expected, law } = plain;
-  const specs: ArgumentSpecs = plain.arguments;
+  const specs: Settings = plain.arguments;
   const keys = Object.keys(specs);
   const make = (values: Numbers) => ({ kind: name, ...values }) as unknown as D;
   const given = (distribution: D) => {
@@ -44,7 +44,7 @@ export function plainKeyword<D extends { readonly kind: string }>(plain: Plain<D
       }),
     print: (distribution, inUnit) => {
       const texts = given(distribution).map(({ key, value, spec }) => {
-        const text = spec.is === 'amount' ? inUnit(value) : String(value);
+        const text = spec.kind === 'amount' ? inUnit(value) : String(value);
         return named ? `${key}=${text}` : text;
       });
       return `${name}(${texts.join(', ')})`;
@@ -60,7 +60,10 @@ export function plainKeyword<D extends { readonly kind: string }>(plain: Plain<D
     divided: (distribution, by) =>
       make(
         Object.fromEntries(
-          given(distribution).map(({ key, value, spec }) => [key, spec.is === 'amount' ? value / by : value]),
+          given(distribution).map(({ key, value, spec }) => [
+            key,
+            spec.kind === 'amount' ? value / by : value,
+          ]),
         ),
       ),
   };

@@ -9,10 +9,10 @@ import type { Amount, DistributionKeyword, Lognormal } from './types.js';
 
 const EXAMPLE = 'lognormal(p50=1ms, p99=5ms)';
 const OTHER_EXAMPLE = 'lognormal(mean=2ms, sd=1ms)';
-const positive = { is: 'amount', positive: true } as const;
+const positive = { kind: 'amount', positive: true } as const;
 const byPercentiles = { p50: positive, p99: positive };
 const byMoments = { mean: positive, sd: positive };
-const byLogarithm = { mu: { is: 'number', above: -Infinity }, sigma: { is: 'number' } } as const;
+const byLogarithm = { mu: { kind: 'number', above: -Infinity }, sigma: { kind: 'number' } } as const;
 
 export const lognormal: DistributionKeyword<Lognormal> = {
   name: 'lognormal',

@@ -16,7 +16,7 @@ export const measured: Keyword = {
   example: 'measured(lognormal(p50=30ms, p99=145ms), n=1270)',
 };
 
-const SIZE = { n: { is: 'count', min: 2, max: Number.MAX_SAFE_INTEGER } } as const;
+const SIZE = { n: { kind: 'count', min: 2, max: Number.MAX_SAFE_INTEGER } } as const;
 
 export function readMeasured(call: Call, inner: Context['inner']): Read<Distribution> {
   const [first, ...rest] = call.args;

@@ -10,7 +10,7 @@ export const normal = plainKeyword<Normal>({
   name: 'normal',
   about: 'The normal distribution with the given mean and standard deviation. Negative values become zero.',
   example: 'normal(10ms, 2ms)',
-  arguments: { mean: { is: 'amount', positive: true }, sd: { is: 'amount', positive: true } },
+  arguments: { mean: { kind: 'amount', positive: true }, sd: { kind: 'amount', positive: true } },
   law: ({ mean, sd }) => normalLaw(mean, sd),
 });
 

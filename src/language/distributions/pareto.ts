@@ -11,9 +11,9 @@ export const pareto = plainKeyword<Pareto>({
     'The heavy-tailed Pareto distribution, which starts at min. A smaller shape makes the tail heavier. The optional argument max truncates it.',
   example: 'pareto(min=1ms, shape=2)',
   arguments: {
-    min: { is: 'amount', positive: true },
-    shape: { is: 'number' },
-    max: { is: 'amount', positive: true, optional: true },
+    min: { kind: 'amount', positive: true },
+    shape: { kind: 'number' },
+    max: { kind: 'amount', positive: true, optional: true },
   },
   named: true,
   expected: ({ min, max = Infinity }) => (max > min ? undefined : 'a max that is greater than min'),

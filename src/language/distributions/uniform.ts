@@ -8,7 +8,7 @@ export const uniform = plainKeyword<Uniform>({
   name: 'uniform',
   about: 'The uniform distribution between a lower and an upper bound.',
   example: 'uniform(150ms, 300ms)',
-  arguments: { low: { is: 'amount' }, high: { is: 'amount' } },
+  arguments: { low: { kind: 'amount' }, high: { kind: 'amount' } },
   expected: ({ low, high }) => (low <= high ? undefined : 'the lower bound before the upper bound'),
   law: ({ low, high }) => uniformLaw(low, high),
 });

@@ -10,7 +10,7 @@ export const weibull = plainKeyword<Weibull>({
   about:
     'The Weibull distribution. Its tail is longer than an exponential tail if the shape is below 1, and shorter if it is above 1.',
   example: 'weibull(scale=10ms, shape=1.5)',
-  arguments: { scale: { is: 'amount', positive: true }, shape: { is: 'number' } },
+  arguments: { scale: { kind: 'amount', positive: true }, shape: { kind: 'number' } },
   named: true,
   law: ({ scale, shape: k }) => weibullLaw(scale, k),
 });

@@ -5,8 +5,8 @@
  * such as `day.csv.zst?requests=1000&column=0`. Workers, hunts and the browser page receive it like any other data file.
  */
 import { andThen, bind, readEach, wholeOf } from '../arguments.js';
-import type { ReadFile } from '../data-file.js';
 import { type Expression, fail, ok, show } from '../expression.js';
+import type { ReadFile } from '../outside.js';
 import type { Read } from '../problem.js';
 import type { KeyChoice } from './key-choice.js';
 

@@ -4,7 +4,20 @@ import { expandSuffix } from '../../language/large-number.js';
 import type { Read } from '../../language/problem.js';
 import { parseQuantity } from '../../language/quantity.js';
 import { didYouMean } from '../../language/suggest.js';
-import type { WarmUpBy } from '../scenario.js';
+
+/** How the end of the warm-up is determined. It is either a fixed time or found by pilot runs. */
+export type WarmUpBy =
+  | { readonly kind: 'time' }
+  /** The warm-up ends after `count` client operations in total. Without clients, jobs at all resources are counted. */
+  | { readonly kind: 'operations'; readonly count: number; readonly found: WarmUpFound }
+  /**
+   * The warm-up ends at the MSER-5 truncation point of the latencies. Without clients, response times at resources are
+   * used.
+   */
+  | { readonly kind: 'mser-5'; readonly found: WarmUpFound };
+
+/** The outcome of the pilot runs. `late` means that the warm-up ends in the second half of the run, or never. */
+export type WarmUpFound = 'not yet' | 'found' | 'late' | 'too few';
 
 export interface WarmUp {
   /** The end of the warm-up, or 0 if pilot runs determine it. */

@@ -3,16 +3,17 @@
 import { sumOf } from '../../kernel/collect.js';
 import type { Node } from '../../language/document.js';
 import { notation, percentNotation } from '../../language/quantity-format.js';
-import { isNull, join, quoted, readFields, received } from '../../language/section.js';
+import { readSettings } from '../../language/read-settings.js';
+import { isNull, join, plain, quoted, received } from '../../language/section.js';
 import { NAME } from '../../language/selectors/selector.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { AnyModel } from '../../model/model.js';
 import { SHARE_TOLERANCE } from '../../model/params.js';
 import type { Group } from '../../sim/declared-groups.js';
 import { type Placement, placesOfNodes, zonesOf } from '../../sim/places/placement.js';
-import type { ScenarioContext } from '../fields.js';
+import type { ScenarioContext } from '../context.js';
 import { reportNoEffect } from '../read/no-effect.js';
-import { placementFields, placesField, shareField } from './fields.js';
+import { PLACEMENT, SHARE } from './keys.js';
 import { needsPlace } from './needs-place.js';
 
 /** A group in the file, and its key `placement`. */
@@ -33,7 +34,7 @@ export function readPlacement(
   if (node === undefined || isNull(node))
     return model !== undefined && needsPlace(model) ? theOnlyRegion(context, placed) : undefined;
   if (node.kind !== 'map') return readPlaces(context, node, path);
-  const { values, node: at } = readFields(context, node, path, placementFields, node.offset);
+  const { values, node: at } = readSettings(context, node, path, PLACEMENT, node.offset);
   const given = at('in');
   const placement =
     given === undefined
@@ -87,11 +88,11 @@ export function readClientPlacement(context: ScenarioContext, placed: Placed): P
   );
   const placement = readPlaces(context, { kind: 'list', items, offset: node.offset }, path);
   if (placement === undefined) return undefined;
-  const { values } = readFields(
+  const { values } = readSettings(
     context,
     node,
     path,
-    Object.fromEntries(placement.places.map((place) => [place, shareField])),
+    Object.fromEntries(placement.places.map((place) => [place, SHARE])),
     node.offset,
   );
   const shares = placement.places.flatMap((place) => values[place] ?? []);
@@ -131,7 +132,7 @@ function readPlaces(context: ScenarioContext, node: Node, path: string): Placeme
   if (items.length === 0)
     return context.report(node, path, { expected, received: 'an empty list', hint: undefined }) as undefined;
   const places = items.flatMap((item) => {
-    const name = placesField.safeParse(item.kind === 'scalar' ? item.value : undefined).data;
+    const name = plain(item);
     if (typeof name === 'string' && known.includes(name)) return name;
     context.report(item, path, {
       expected,

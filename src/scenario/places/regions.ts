@@ -1,20 +1,14 @@
 /** Reads and prints the key `regions`. */
+
 import type { Entry, Node } from '../../language/document.js';
 import { durationNotation } from '../../language/quantity-format.js';
-import {
-  entriesOf,
-  isNull,
-  join,
-  type ParseContext,
-  quoted,
-  readFields,
-  received,
-} from '../../language/section.js';
+import { readSettings } from '../../language/read-settings.js';
+import { entriesOf, isNull, join, type ParseContext, quoted, received } from '../../language/section.js';
 import { NAME } from '../../language/selectors/selector.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import { CLOUD_REGIONS } from '../../sim/places/cloud-regions.js';
 import { type Region, rttBetween, zoneNames } from '../../sim/places/regions.js';
-import { REGIONS_MAX, regionFields, rttField, ZONES_DEFAULT } from './fields.js';
+import { REGION, REGIONS_MAX, RTT, ZONES_DEFAULT } from './keys.js';
 
 /** Returns an empty list if the scenario has no regions. After an error, the regions are as complete as possible. */
 export function readRegions(context: ParseContext, node: Node | undefined): readonly Region[] {
@@ -79,7 +73,7 @@ function readRegion(
   names: readonly string[],
 ): Region {
   const path = join('regions', name);
-  const { values, node } = readFields(context, value, path, regionFields, keyOffset);
+  const { values, node } = readSettings(context, value, path, REGION, keyOffset);
   const {
     zones = ZONES_DEFAULT,
     like = Object.hasOwn(CLOUD_REGIONS, name) ? name : undefined,
@@ -93,11 +87,11 @@ function readRegion(
       ? []
       : entriesOf(context, times, at, 'round-trip times by region, such as { eu: 80ms }');
   const rtt = entries.flatMap((entry) => {
-    const read = readFields(
+    const read = readSettings(
       context,
       { kind: 'map', entries: [entry], offset: entry.keyOffset },
       at,
-      { [entry.key]: rttField },
+      { [entry.key]: RTT },
       entry.keyOffset,
     );
     if (others.includes(entry.key)) return [[entry.key, read.values[entry.key] ?? 0] as const];

@@ -8,6 +8,7 @@
  * names of the stack's groups refer to that copy. Elsewhere, a list of nodes and an expectation refer to all copies. An
  * entry such as `api-eu` in the file overrides values of one copy.
  */
+
 import { cached } from '../../kernel/cached.js';
 import {
   childOf,
@@ -18,18 +19,12 @@ import {
   type Node,
 } from '../../language/document.js';
 import { NOTHING_OUTSIDE } from '../../language/outside.js';
-import {
-  createParseContext,
-  entriesOf,
-  join,
-  type ParseContext,
-  quoted,
-  readFields,
-} from '../../language/section.js';
+import { readSettings } from '../../language/read-settings.js';
+import { createParseContext, entriesOf, join, type ParseContext, quoted } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { AnyModel } from '../../model/model.js';
 import type { ParamsSpec } from '../../model/params.js';
-import { stackFields } from './fields.js';
+import { STACK } from './keys.js';
 import { needsPlace } from './needs-place.js';
 
 interface Stack {
@@ -129,7 +124,7 @@ function readStacks(context: ParseContext, root: Node): readonly Stack[] {
   const known = [...unused];
   return entriesOf(context, section, 'stacks', 'stacks by name').flatMap(({ key, keyOffset, value }) => {
     const path = join('stacks', key);
-    const { values, node } = readFields(context, value, path, stackFields, keyOffset);
+    const { values, node } = readSettings(context, value, path, STACK, keyOffset);
     const groups = itemsIn(values.groups === undefined ? undefined : node('groups')).flatMap((item) => {
       const name = textOf(item);
       if (unused.delete(name)) return name;

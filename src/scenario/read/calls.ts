@@ -1,7 +1,8 @@
 /** Reads the key `calls` of a node group, which holds one call policy for each group that it calls. */
 
 import { childOf, type Entry, type Node } from '../../language/document.js';
-import { entriesOf, join, quoted, readFields, type Section } from '../../language/section.js';
+import { readSettings, type Section } from '../../language/read-settings.js';
+import { entriesOf, join, quoted } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { ParamSpec } from '../../model/params.js';
 import { nameService } from '../../model/places.js';
@@ -9,14 +10,16 @@ import type { Policy } from '../../model/policy.js';
 import { isOfSessions } from '../../sim/calls/connection.js';
 import { balanceFor, policyOf } from '../../sim/calls/defaults.js';
 import { type Unused, type Usage, unusedIn } from '../../sim/calls/no-effect.js';
-import { fieldsLike } from '../../sim/calls/policy.js';
+import { keysLike, POLICY_KEYS } from '../../sim/calls/policy.js';
 import { usesPrimary } from '../../sim/calls/primary.js';
 import { programOf, withProgram } from '../../sim/calls/programs.js';
 import { type Groups, namesOf } from '../../sim/declared-groups.js';
-import type { ScenarioContext } from '../fields.js';
+import type { ScenarioContext } from '../context.js';
 import { calleesOf, usageByNodes } from '../policy-usage.js';
 import type { NodeGroup } from '../scenario.js';
 import { reportNoEffect } from './no-effect.js';
+
+type PolicySection = Pick<Section<typeof POLICY_KEYS>, 'values' | 'node'>;
 
 /** Hints for arguments that are easily mistaken for keys of a policy. */
 export const MISPLACED = {
@@ -49,14 +52,7 @@ export function readCalls(
           known.filter((name) => name !== own.name),
         ),
       });
-    const section = readFields(
-      context,
-      value,
-      at,
-      fieldsFor(value, context.fields.call),
-      keyOffset,
-      MISPLACED,
-    );
+    const section = readSettings(context, value, at, fieldsFor(value, POLICY_KEYS), keyOffset, MISPLACED);
     checkPolicy(context, section, at, groups, key);
     const { connection } = withProgram(policyOf(section.values));
     if (connection !== undefined && isOfSessions(connection))
@@ -116,7 +112,7 @@ const NAMING: readonly ParamSpec['kind'][] = ['nodes', 'routes', 'steps'];
 export function fieldsFor<F>(section: Node, fields: F): F {
   const like = childOf(section, 'like');
   const program = like?.kind === 'scalar' ? programOf(like.text) : undefined;
-  return program === undefined ? fields : { ...fields, ...fieldsLike(program) };
+  return program === undefined ? fields : { ...fields, ...keysLike(program) };
 }
 
 /** The balancers whose choice of a node cannot depend on its distance. */
@@ -125,12 +121,7 @@ const FIXED: readonly Policy['balance']['kind'][] = ['primary', 'by-key', 'weigh
 /** Checks that a policy's settings are compatible, that its groups exist, and that the callee supports the balancer. */
 export function checkPolicy(
   context: ScenarioContext,
-  {
-    values,
-    node,
-  }: Section<
-    Pick<ScenarioContext['fields']['call'], 'attempts' | 'balance' | 'fallback' | 'hedge' | 'prefer'>
-  >,
+  { values, node }: PolicySection,
   path: string,
   groups: Groups,
   target: string | undefined,
@@ -198,7 +189,7 @@ export function checkPolicy(
 /** Reports policy properties that are set but have no effect. `others` lists further paths that could enable them. */
 export function reportUnused(
   context: ScenarioContext,
-  { values, node }: Section<ScenarioContext['fields']['call']>,
+  { values, node }: PolicySection,
   path: string,
   usage: Usage,
   others: readonly string[],

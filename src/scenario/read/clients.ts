@@ -1,6 +1,7 @@
 /** Reads the key `clients`. */
 
 import { numberedTogether, type TraceKeys } from '../../language/keys/trace.js';
+import { withoutUndefined } from '../../language/read-settings.js';
 import { join, received } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { Policy } from '../../model/policy.js';
@@ -12,12 +13,13 @@ import { SESSION_DEFAULTS } from '../../sim/sessions/spec.js';
 import { refusalOf } from '../../sim/steps/call-graph.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { scheduled } from '../../sim/workload/schedule.js';
-import type { ScenarioContext } from '../fields.js';
+import type { ScenarioContext } from '../context.js';
 import { usageByClients } from '../policy-usage.js';
 import type { NodeGroup } from '../scenario.js';
 import { sizedOperations } from '../sizes.js';
 import { checkPolicy, reportUnused } from './calls.js';
 import { forwardersIn, serversBehind } from './forwarding.js';
+import { reportInapplicable } from './no-effect.js';
 import type { ClientSection, Sketch } from './nodes.js';
 import { readObject } from './operations.js';
 import { readSchedule } from './schedule.js';
@@ -53,6 +55,7 @@ export function readClients(
       checkOperations(context, section, path, { operations, transactions }, (f) =>
         refusalOf(sketch.groups, serversOf, values.target ?? '', f),
       );
+    reportInapplicable(context, section);
     checkPolicy(context, section, path, sketch.groups, values.target);
     const usage = usageByClients(values, (name) => sketch.groups.get(name)?.count);
     const model = sketch.groups.get(values.target ?? '')?.model;
@@ -153,7 +156,7 @@ function checkTimes(
     });
 }
 
-type Draft = Partial<Record<keyof ClientGroup, unknown>>;
+type Draft = Partial<Record<keyof ClientGroup | 'rampUp' | 'keyClass', unknown>>;
 
 const REQUIRED = [
   'count',
@@ -174,30 +177,14 @@ function isComplete(draft: Draft): draft is ClientGroup {
   return REQUIRED.every((key) => draft[key] !== undefined);
 }
 
-/** A client group with its keys in a fixed order. */
+/** Adds the defaults of the policy, and drops the keys that other properties stand for. */
 function asClientGroup(draft: ClientGroup, defaults: Policy): ClientGroup {
-  const { name, count, target, arrivals, operations, keys, object, priority } = draft;
-  const { from, until, maxInFlight, maxOperations, history, transactions, restarts = 0 } = draft;
+  const { rampUp: _, keyClass: _class, restarts = 0, ...own } = draft as ClientGroup & Draft;
   return {
-    name,
-    count,
-    target,
-    arrivals,
-    operations,
-    keys,
-    object,
+    ...withoutUndefined(own),
     ...defaults,
     ...withTimeoutOfDeadline(withProgram(policyOf(draft))),
-    priority,
-    from,
-    until,
-    maxInFlight,
-    maxOperations,
-    history,
-    ...(transactions && { transactions, restarts }),
-    ...(draft.driver !== undefined && { driver: draft.driver }),
-    ...(draft.placement && { placement: draft.placement }),
-    ...(draft.sessions && { sessions: draft.sessions }),
-    ...(draft.script && { script: draft.script }),
+    priority: draft.priority,
+    ...(draft.transactions && { restarts }),
   };
 }

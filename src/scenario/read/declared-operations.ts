@@ -8,7 +8,7 @@ import { type DeclaredOperations, READS } from '../../model/operations.js';
 import { TXN } from '../../model/transaction.js';
 import type { Groups } from '../../sim/declared-groups.js';
 import { OTHER } from '../../sim/steps/index.js';
-import type { ScenarioContext } from '../fields.js';
+import type { ScenarioContext } from '../context.js';
 
 const PATH = 'operations';
 const KINDS = ['read', 'write'];

@@ -2,10 +2,13 @@
  * Reads the `files` of a program: a list of paths, or the contents by path. The scenario keeps the contents, so that a
  * replay and a worker need none of the files.
  */
+
 import { entriesIn, type Node } from '../../language/document.js';
-import { join, received, type Section } from '../../language/section.js';
+import type { Section } from '../../language/read-settings.js';
+import { join, received } from '../../language/section.js';
 import type { ProgramFiles } from '../../model/program.js';
-import type { AllFields, ScenarioContext } from '../fields.js';
+import type { ScenarioContext } from '../context.js';
+import type { NODE } from '../keys/node.js';
 import type { NodeGroup } from '../node-group.js';
 
 /** The contents must fit into the scenario file of a replay. */
@@ -28,7 +31,7 @@ type Entries = readonly (readonly [string, ProgramFiles[string]])[];
 
 export function readFiles(
   context: ScenarioContext,
-  { node, values: { code } }: Section<AllFields['node']>,
+  { node, values: { code } }: Section<typeof NODE>,
   path: string,
 ): Pick<NodeGroup, 'files'> {
   const files = node('files');

@@ -1,12 +1,14 @@
 /** Reads the key `runtime.gc` of a node group. */
+
 import type { Node } from '../../language/document.js';
 import { printMemory } from '../../language/pod-quantity.js';
-import { join, readFields, received } from '../../language/section.js';
+import type { Section } from '../../language/read-settings.js';
+import { join, received } from '../../language/section.js';
 import { MIB } from '../../sim/pods/collectors.js';
-import { collectorOf, type GcSettings, gcFields } from '../../sim/pods/gc-settings.js';
+import { collectorOf, type GC, type GcSettings } from '../../sim/pods/gc-settings.js';
 import { isExhausted } from '../../sim/pods/heap.js';
 import type { MemoryUse } from '../../sim/pods/memory-use.js';
-import type { ScenarioContext } from '../fields.js';
+import type { ScenarioContext } from '../context.js';
 
 /** The other settings of the group on which the collector depends. */
 interface Around {
@@ -20,11 +22,11 @@ const HEAP_MIN = 8 * MIB;
 export function readGc(
   context: ScenarioContext,
   node: Node,
-  path: string,
+  read: Section<typeof GC>,
   { memory, memoryLimit }: Around,
 ): GcSettings | undefined {
-  const read = readFields(context, node, path, gcFields, node.offset);
-  const { like, heap, allocation, kept = 0 } = read.values;
+  const { path } = read;
+  const { like, heap, allocation } = read.values;
   if (like === undefined || allocation === undefined) return undefined;
   const collector = collectorOf({ like });
   const report = (key: keyof GcSettings, expected: string, hint: string) => {
@@ -59,5 +61,5 @@ export function readGc(
       `a heap with room for the ${printMemory(memory.base)} of runtime.memory.base`,
       'the process would be killed at its first request; raise the heap or lower the base',
     );
-  return { like, heap, allocation, kept };
+  return read.complete;
 }

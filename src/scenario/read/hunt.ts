@@ -10,15 +10,17 @@
 
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Node } from '../../language/document.js';
-import type { IssueParams } from '../../language/field.js';
 import { durationNotation } from '../../language/quantity-format.js';
-import { isNull, join, readFields, received } from '../../language/section.js';
+import { readSettings } from '../../language/read-settings.js';
+import type { Reported } from '../../language/section.js';
+import { isNull, join, received } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import { type AnyModel, conditionsOf } from '../../model/model.js';
 import { type AnyFault, type Fault, faultsWith, isInstant } from '../../sim/faults/index.js';
 import { outage } from '../../sim/faults/outage.js';
+import type { ScenarioContext } from '../context.js';
 import { keywordsOf } from '../family.js';
-import type { ScenarioContext } from '../fields.js';
+import { HUNT } from '../keys/hunt.js';
 import type { Hunting, Scenario } from '../scenario.js';
 import type { Check } from './sweep.js';
 import { readVary } from './vary.js';
@@ -71,7 +73,7 @@ export function readHunt(
   const { scenario, check = () => [] } = around;
   const byDefault = huntingOf(scenario);
   if (node === undefined || isNull(node)) return byDefault;
-  const section = readFields(context, node, 'hunt', context.fields.hunt, node.offset);
+  const section = readSettings(context, node, 'hunt', HUNT, node.offset);
   const { faults, kinds, network, workload, progress } = section.values;
   const read: Reading = { ...around, context, at: (key) => section.node(key as 'faults') };
   const vary = readVary(context, section.node('vary'), check, around.textAt);
@@ -98,12 +100,7 @@ interface Reading extends HuntSurroundings {
 }
 
 /** Reports a problem at a key under `hunt`, or at one item of that key's list. */
-function report(
-  { context, at }: Reading,
-  key: string,
-  problem: Omit<IssueParams, 'received'>,
-  item?: number,
-) {
+function report({ context, at }: Reading, key: string, problem: Omit<Reported, 'received'>, item?: number) {
   const node = at(key);
   const inner = node?.kind === 'list' && item !== undefined ? node.items[item] : node;
   if (inner === undefined) return;

@@ -1,12 +1,15 @@
 /** Connects client groups with the classes of keys: the setting `keyClass`, and names that would be ambiguous. */
+
 import { entriesIn, type Node } from '../../language/document.js';
 import { keysOfClass, unknownKeyClass } from '../../language/keys/classes.js';
 import { type Keys, printKeys } from '../../language/keys/index.js';
-import { join, type ParseContext, type Section } from '../../language/section.js';
+import type { Section } from '../../language/read-settings.js';
+import { join, type ParseContext } from '../../language/section.js';
 import type { Groups } from '../../sim/declared-groups.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { emptyKeyClasses } from '../../sim/workload/key-classes.js';
-import type { AllFields, ScenarioContext } from '../fields.js';
+import type { ScenarioContext } from '../context.js';
+import type { CLIENT } from '../keys/client.js';
 import { reportNoEffect } from './no-effect.js';
 
 /** The distributions that can be applied to the keys of a class. */
@@ -18,7 +21,7 @@ const FEW_KEYS: Keys = { kind: 'uniform', count: 10 };
 /** Returns the keys of a client group, restricted to its `keyClass` if it has one. */
 export function readClientKeys(
   context: ParseContext,
-  { values, node }: Section<AllFields['client']>,
+  { values, node }: Section<typeof CLIENT>,
   path: string,
 ): Keys {
   const { keyClass: name, keys = FEW_KEYS } = values;

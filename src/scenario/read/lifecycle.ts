@@ -1,21 +1,22 @@
 /** Reads the key `lifecycle` of a node group, and checks the groups that change size. */
 
-import type { Node } from '../../language/document.js';
-import { createParseContext, join, plain, quoted, readFields, type Section } from '../../language/section.js';
+import type { Section } from '../../language/read-settings.js';
+import { createParseContext, join, plain, quoted } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import { hostsNodes, resizes, scalable } from '../../model/control-plane.js';
 import { consumerParamsOf } from '../../model/extensions.js';
 import type { Group, Groups } from '../../sim/declared-groups.js';
-import type { Lifecycle } from '../../sim/deployments/lifecycle.js';
+import type { LIFECYCLE, Lifecycle } from '../../sim/deployments/lifecycle.js';
 import { groupsNamed } from '../called-groups.js';
-import type { AllFields, ScenarioContext } from '../fields.js';
+import type { ScenarioContext } from '../context.js';
+import type { NODE } from '../keys/node.js';
 import { resizedBy, slotsOf } from '../resized.js';
 import { reportNoEffect } from './no-effect.js';
 import { readParams, resourcesOf, visible } from './params.js';
 
 interface Sketched {
   readonly entry: { readonly key: string; readonly keyOffset: number };
-  readonly section: Section<AllFields['node']>;
+  readonly section: Section<typeof NODE>;
   readonly path: string;
 }
 
@@ -156,9 +157,8 @@ export function readLifecycle(
       received: quoted(model!.name),
       hint: `${entry.key} is resized, runs on machines or has a lifecycle, but its nodes hold data or keep a list of their peers; use a stateless model such as service`,
     });
-  const given: Node = node ?? { kind: 'map', entries: [], offset: entry.keyOffset };
-  const read = readFields(context, given, at, context.fields.lifecycle, given.offset);
-  const { machines, warmUp, slowdown, warmUpCpu } = read.values;
+  const read = section.part('lifecycle');
+  const { machines } = read.values;
   const hosts = [...groups.values()].flatMap(({ name, model }) =>
     hostsNodes.of(model) && name !== entry.key ? name : [],
   );
@@ -171,16 +171,6 @@ export function readLifecycle(
       received: quoted(machines),
       hint: didYouMean(machines, hosts),
     });
-  const unused = (key: 'warmUp' | 'slowdown' | 'warmUpCpu', needs: string, causes: readonly string[]) =>
-    reportNoEffect(context, read.node(key), join(at, key), {
-      needs,
-      hint: `set ${causes.join(' or ')}, or remove ${key}`,
-      causes: causes.map((each) => join(at, each)),
-    });
-  if (warmUp === 0)
-    for (const key of ['slowdown', 'warmUpCpu'] as const) unused(key, 'a warmUp above 0', ['warmUp']);
-  else if (slowdown === 1 && warmUpCpu === 0)
-    unused('warmUp', 'a slowdown above 1, or warmUpCpu', ['slowdown', 'warmUpCpu']);
   const rollouts = groups.get(entry.key)!.resizers?.filter(({ isRollout }) => isRollout) ?? [];
   if (rollouts.length > 1)
     context.reportAt(entry.keyOffset, path, {
@@ -189,15 +179,14 @@ export function readLifecycle(
       hint: 'one rollout can release several versions, one after another',
     });
   checkOnDemand(context, { entry, section, path }, read, groups);
-  const isComplete = Object.keys(context.fields.lifecycle).every((key) => key in read.values);
-  return isComplete ? (read.values as Lifecycle) : undefined;
+  return read.complete;
 }
 
 /** A model that starts instances on demand addresses them itself, and must be the only one that resizes the group. */
 function checkOnDemand(
   context: ScenarioContext,
   { entry, path }: Sketched,
-  read: Section<AllFields['lifecycle']>,
+  read: Section<typeof LIFECYCLE>,
   groups: Groups,
 ): void {
   const { resizers = [] } = groups.get(entry.key)!;

@@ -1,11 +1,14 @@
 /** Checks the resources of a node group against the machines on which it runs. */
+
 import { printCpu, printMemory } from '../../language/pod-quantity.js';
-import { join, received, type Section } from '../../language/section.js';
+import type { Section } from '../../language/read-settings.js';
+import { join, received } from '../../language/section.js';
 import { hostsNodes } from '../../model/control-plane.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Group } from '../../sim/declared-groups.js';
 import { type PodSpec, requestsOf } from '../../sim/pods/resources.js';
-import type { AllFields, ScenarioContext } from '../fields.js';
+import type { ScenarioContext } from '../context.js';
+import type { NODE } from '../keys/node.js';
 import { nodeIn } from '../settings.js';
 
 interface Tenant extends PodSpec {
@@ -18,7 +21,7 @@ const PARAMS = { cpu: 'allocatableCpu', memory: 'allocatableMemory' };
 /** Reports a node that fits on no machine, and `resources` on the machines themselves. */
 export function checkFit(
   context: ScenarioContext,
-  section: Section<AllFields['node']>,
+  section: Section<typeof NODE>,
   ofGroup: string,
   tenant: Tenant,
 ): void {

@@ -1,12 +1,15 @@
 /** Reads the key `runtime.memory` of a node group, and checks the leaks of its versions. */
+
 import { childOf, type Node } from '../../language/document.js';
 import { printMemory } from '../../language/pod-quantity.js';
-import { join, readFields, received, type Section } from '../../language/section.js';
+import type { Section } from '../../language/read-settings.js';
+import { join, received } from '../../language/section.js';
 import { hostsNodes } from '../../model/control-plane.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Group } from '../../sim/declared-groups.js';
-import { entryCounterOf, type Leak, type MemoryUse, memoryUseFields } from '../../sim/pods/memory-use.js';
-import type { AllFields, ScenarioContext } from '../fields.js';
+import { entryCounterOf, type Leak, type MEMORY_USE, type MemoryUse } from '../../sim/pods/memory-use.js';
+import type { ScenarioContext } from '../context.js';
+import type { NODE, VERSION } from '../keys/node.js';
 import { reportNoEffect } from './no-effect.js';
 
 const NOT_COUNTED = {
@@ -19,15 +22,15 @@ const NOT_COUNTED = {
 export function readMemoryUse(
   context: ScenarioContext,
   node: Node,
-  path: string,
+  read: Section<typeof MEMORY_USE>,
   {
     model,
     hasThreads,
     limit = Infinity,
   }: { readonly model: AnyModel; readonly hasThreads: boolean; readonly limit: number | undefined },
 ): MemoryUse {
-  const read = readFields(context, node, path, memoryUseFields, node.offset);
-  const { base = 0, perRequest = 0, perWaiting, perEntry, leak } = read.values;
+  const { path } = read;
+  const { base = 0, perRequest = 0, perWaiting, leak } = read.values;
   const report = (key: 'base' | 'perWaiting', expected: string, hint: string) =>
     context.report(read.node(key)!, join(path, key), { expected, received: received(read.node(key)!), hint });
   if (hostsNodes.of(model) !== undefined)
@@ -65,13 +68,7 @@ export function readMemoryUse(
   else if (perWaiting !== undefined && perWaiting > perRequest)
     report('perWaiting', 'at most perRequest', 'perRequest is the whole memory of a running request');
   checkLeak(context, read.node('leak'), join(path, 'leak'), leak, model);
-  return {
-    base,
-    perRequest,
-    ...(perWaiting !== undefined && { perWaiting }),
-    ...(perEntry !== undefined && { perEntry }),
-    leak,
-  };
+  return { ...read.values, base, perRequest } as MemoryUse;
 }
 
 const BASE_MIN = 1024 * 1024;
@@ -89,7 +86,7 @@ function checkLeak(
 
 export function checkLeakOfVersion(
   context: ScenarioContext,
-  version: Section<AllFields['version']>,
+  version: Section<typeof VERSION>,
   path: string,
   { name, model, memory }: Group,
 ): void {
@@ -105,7 +102,7 @@ export function checkLeakOfVersion(
 }
 
 /** What other groups must know about the memory of a group before it has been read. */
-export function sketchMemory(section: Section<AllFields['node']>): Group['memory'] {
+export function sketchMemory(section: Section<typeof NODE>): Group['memory'] {
   const states = (key: string) => childOf(childOf(section.node('resources'), key), 'memory') !== undefined;
   return childOf(section.node('runtime'), 'memory') && { hasRequest: states('requests') || states('limits') };
 }

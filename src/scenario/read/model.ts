@@ -1,10 +1,14 @@
 /** Reads what the nodes of a group run: the keys `model`, `code` and `env`, and the `driver` of clients. */
+
 import { entriesIn, type Node } from '../../language/document.js';
-import { entriesOf, join, plain, quoted, received, type Section } from '../../language/section.js';
+import type { Section } from '../../language/read-settings.js';
+import { entriesOf, join, plain, quoted, received } from '../../language/section.js';
 import { didYouMean, oneOf, someOf } from '../../language/suggest.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Groups } from '../../sim/declared-groups.js';
-import type { AllFields, ScenarioContext } from '../fields.js';
+import type { ScenarioContext } from '../context.js';
+import type { CLIENT } from '../keys/client.js';
+import type { NODE } from '../keys/node.js';
 import { modelsNamed } from '../model-names.js';
 import type { Family, NodeGroup } from '../scenario.js';
 
@@ -13,7 +17,7 @@ export interface KnownModels {
   readonly families: readonly Family[];
 }
 
-type NodeSection = Section<AllFields['node']>;
+type NodeSection = Section<typeof NODE>;
 
 const isPath = (name: string): boolean => name.startsWith('./') || name.startsWith('../');
 
@@ -113,7 +117,7 @@ export function readEnv(
 
 export function checkDriver(
   context: ScenarioContext,
-  { node }: Section<AllFields['client']>,
+  { node }: Section<typeof CLIENT>,
   path: string,
   { models }: KnownModels,
 ): void {

@@ -1,12 +1,14 @@
 /** Reads `network`: the defaults of all links, and overrides. */
 
 import type { Node } from '../../language/document.js';
-import type { Link } from '../../language/links/link.js';
-import { itemsOf, join, readFields } from '../../language/section.js';
+import { LINK_KEYS, type Link } from '../../language/links/link.js';
+import { readSettings, type Section, withoutUndefined } from '../../language/read-settings.js';
+import { itemsOf, join } from '../../language/section.js';
 import { checkSelector, type Groups } from '../../sim/declared-groups.js';
-import type { ScenarioContext } from '../fields.js';
+import type { ScenarioContext } from '../context.js';
+import { LINK_RULE, type NETWORK } from '../keys/network.js';
 import type { Network } from '../scenario.js';
-import { reportNoEffect } from './no-effect.js';
+import { reportInapplicable, reportNoEffect } from './no-effect.js';
 
 /** Maximum number of overrides, because each message may have to check all of them. */
 const MOST_RULES = 1000;
@@ -14,17 +16,11 @@ const MOST_RULES = 1000;
 /** Reads the network; `undefined` after an error. */
 export function readNetwork(
   context: ScenarioContext,
-  node: Node | undefined,
+  section: Section<typeof NETWORK>,
   groups: Groups,
 ): Network | undefined {
-  const section = node ?? ({ kind: 'map', entries: [], offset: 0 } as const);
-  const { values, node: at } = readFields(
-    context,
-    section,
-    'network',
-    context.fields.network,
-    section.offset,
-  );
+  const { node: at, complete } = section;
+  reportInapplicable(context, section);
   const links = at('links');
   const items = itemsOf(context, links, 'network.links', '- { from: db/1, to: db/2, latency: 80ms }');
   if (items.length > MOST_RULES && links !== undefined)
@@ -40,20 +36,14 @@ export function readNetwork(
         hint: `add regions at the top level of the file, or remove ${key}`,
         causes: ['regions'],
       });
-  const { zoneLatency, zoneBandwidth, regionBandwidth } = values;
-  const network = asLink(values);
+  const link =
+    complete && (Object.fromEntries(LINK_KEYS.map((key) => [key, complete[key]])) as unknown as Link);
   const rules = items
     .slice(0, MOST_RULES)
-    .map((item, index) => readRule(context, item, index, groups, network));
-  return network === undefined
-    ? undefined
-    : {
-        ...network,
-        ...(zoneLatency !== undefined && { zoneLatency }),
-        ...(zoneBandwidth !== undefined && { zoneBandwidth }),
-        ...(regionBandwidth !== undefined && { regionBandwidth }),
-        links: rules.filter((rule) => rule !== undefined),
-      };
+    .flatMap((item, index) => readRule(context, item, index, groups, link) ?? []);
+  if (complete === undefined) return undefined;
+  const { price: _, ...network } = complete;
+  return { ...withoutUndefined(network), links: rules };
 }
 
 function readRule(
@@ -64,7 +54,7 @@ function readRule(
   network: Link | undefined,
 ) {
   const path = join('network.links', index);
-  const { values, node } = readFields(context, item, path, context.fields.linkRule, item.offset);
+  const { values, node } = readSettings(context, item, path, LINK_RULE, item.offset);
   const { from, to, both, ...own } = values;
   for (const [key, selector] of [['from', from] as const, ['to', to] as const])
     if (selector !== undefined)
@@ -77,21 +67,5 @@ function readRule(
         join(path, key),
       );
   if (network === undefined || from === undefined || to === undefined || both === undefined) return undefined;
-  const link = asLink({
-    ...network,
-    ...Object.fromEntries(Object.entries(own).filter(([, v]) => v !== undefined)),
-  });
-  return link === undefined ? undefined : { ...link, from, to, both };
-}
-
-/**
- * Builds a link with its keys in a fixed order. Returns `undefined` if a key is missing, which has already been
- * reported.
- */
-function asLink(values: { readonly [K in keyof Link]?: Link[K] | undefined }): Link | undefined {
-  const { latency, loss, duplicate, corrupt, checksum, order, bandwidth } = values;
-  if (latency === undefined || loss === undefined || duplicate === undefined || corrupt === undefined)
-    return undefined;
-  if (checksum === undefined || order === undefined || bandwidth === undefined) return undefined;
-  return { latency, loss, duplicate, corrupt, checksum, order, bandwidth };
+  return { ...network, ...(withoutUndefined(own) as Partial<Link>), from, to, both };
 }

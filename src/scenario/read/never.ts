@@ -1,8 +1,9 @@
 /** Reports the faults and the message loss of a file that contradict the key `never` of one of its groups. */
 
 import { join } from '../../language/section.js';
-import type { ScenarioContext } from '../fields.js';
-import { type Assumption, contradictionOf, isLossy, LOSS, mayMatch } from '../never.js';
+import type { ScenarioContext } from '../context.js';
+import { LOSS } from '../keys/never.js';
+import { type Assumption, contradictionOf, isLossy, mayMatch } from '../never.js';
 import type { Scenario } from '../scenario.js';
 import type { Sketch } from './nodes.js';
 

@@ -5,10 +5,14 @@
  * needs `backoff` at only one of its points. `--set` is not such an experiment: what the user states with it must have
  * an effect. It may leave a setting of the file without effect, which gives a warning.
  */
+
 import type { Node } from '../../language/document.js';
-import { isNull, received } from '../../language/section.js';
+import { defaultOf, type Section } from '../../language/read-settings.js';
+import { isNull, join, received } from '../../language/section.js';
+import type { Settings } from '../../language/setting.js';
+import { unmetConditions } from '../applies-when.js';
 import type { Changes } from '../changes.js';
-import type { ScenarioContext } from '../fields.js';
+import type { ScenarioContext } from '../context.js';
 
 export interface NoEffect {
   /** What the setting needs to take effect, such as `stampede: xfetch`. */
@@ -73,3 +77,19 @@ const changesCause = (changed: readonly string[], path: string, causes: readonly
   );
 
 const contains = (outer: string, path: string): boolean => path === outer || path.startsWith(`${outer}.`);
+
+/** Reports the keys of a section, and of the mappings in it, that have a value of their own although their conditions do not hold. */
+export function reportInapplicable(context: ScenarioContext, section: Section<Settings>): void {
+  const { settings, path, values, complete, node } = section;
+  for (const [key, setting] of Object.entries(settings)) {
+    if (node(key) === undefined) continue;
+    if (setting.keys) reportInapplicable(context, section.part(key));
+    const isJudged = setting.appliesWhen && complete && values[key] !== defaultOf(setting);
+    const unmet = isJudged && unmetConditions(key, setting.appliesWhen, values, settings);
+    if (unmet)
+      reportNoEffect(context, node(key), join(path, key), {
+        ...unmet,
+        causes: unmet.causes.map((each) => join(path, each)),
+      });
+  }
+}

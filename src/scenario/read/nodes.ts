@@ -8,7 +8,8 @@ import type { Currency } from '../../analysis/cost.js';
 import { isOwnKeys } from '../../analysis/history/own-keys.js';
 import { greatest, sumOf } from '../../kernel/collect.js';
 import type { Entry, Node } from '../../language/document.js';
-import { createParseContext, entriesOf, isNull, join, quoted, readFields } from '../../language/section.js';
+import { readSettings, type Section, withoutUndefined } from '../../language/read-settings.js';
+import { createParseContext, entriesOf, isNull, join, quoted } from '../../language/section.js';
 import { NAME } from '../../language/selectors/selector.js';
 import { resizes } from '../../model/control-plane.js';
 import { type DeliveryLimit, delivers, limitsDeliveries, startsOperations } from '../../model/extensions.js';
@@ -23,8 +24,11 @@ import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { keyClassesOf } from '../../sim/workload/key-classes.js';
 import { batchProblems } from '../batches.js';
 import { groupsCalledBy, groupsNamed } from '../called-groups.js';
+import type { ScenarioContext } from '../context.js';
 import type { Describe } from '../defaults/operations.js';
-import { type AllFields, type ScenarioContext, TOTAL_MAX } from '../fields.js';
+import { CLIENT } from '../keys/client.js';
+import { NODE } from '../keys/node.js';
+import { TOTAL_MAX } from '../keys/shared.js';
 import { stepsOf } from '../node-group.js';
 import { checkPlacement, readClientPlacement, readPlacement } from '../places/placement.js';
 import { billedAmountsOf } from '../price.js';
@@ -38,6 +42,7 @@ import { completeGroups, readLifecycle } from './lifecycle.js';
 import { checkFit } from './machines.js';
 import { sketchMemory } from './memory.js';
 import { checkDriver, type KnownModels, readEnv, readModel } from './model.js';
+import { reportInapplicable } from './no-effect.js';
 import { readParams, visible } from './params.js';
 import { readPod } from './pod.js';
 import { readPrice, type TrafficPrices } from './price.js';
@@ -58,8 +63,8 @@ const FORMER = {
 /** Names with a special meaning in selectors. */
 const TAKEN: readonly string[] = ['all'];
 
-type NodeSection = ReturnType<typeof readFields<AllFields['node']>>;
-export type ClientSection = ReturnType<typeof readFields<AllFields['client']>>;
+type NodeSection = Section<typeof NODE>;
+export type ClientSection = Section<typeof CLIENT>;
 
 /** Groups as in the file, before references to other groups are resolved. */
 export interface Sketch {
@@ -96,7 +101,7 @@ export function sketchGroups(
   const sketchedNodes = nodeEntries.map((entry) => {
     const path = join('nodes', entry.key);
     const hints = resourceHints(entry.value, known.models);
-    const section = readFields(context, entry.value, path, context.fields.node, entry.keyOffset, hints);
+    const section = readSettings(context, entry.value, path, NODE, entry.keyOffset, hints);
     const model = readModel(context, section, path, known, entry.keyOffset);
     const accepted = namedOperations(section, model);
     addGroup(context, groups, entry, path, {
@@ -163,11 +168,8 @@ function sketchClients(
   describe: Describe,
 ): Sketch['clients'][number] {
   const path = join('clients', entry.key);
-  const fields = withSessions(
-    entry.value,
-    withScript(entry.value, fieldsFor(entry.value, context.fields.client)),
-  );
-  const section = readFields(context, entry.value, path, fields, entry.keyOffset, {
+  const fields = withSessions(entry.value, withScript(entry.value, fieldsFor(entry.value, CLIENT)));
+  const section = readSettings(context, entry.value, path, fields, entry.keyOffset, {
     ...FORMER,
     ...MISPLACED,
   });
@@ -259,8 +261,7 @@ export function readNodes(
   let currency: Currency | undefined;
   const nodes = sketch.nodes.flatMap(({ entry, section, path }) => {
     const at = entry.keyOffset;
-    const clock = readPart(context, section, 'clock', path, context.fields.clock, at);
-    const disk = readPart(context, section, 'disk', path, context.fields.disk, at);
+    reportInapplicable(context, section);
     const model = sketch.groups.get(entry.key)?.model;
     if (model === undefined) return [];
     const params = readParams(
@@ -277,7 +278,7 @@ export function readNodes(
     const env = readEnv(context, section, path, sketch.groups);
     const lifecycle = readLifecycle(context, { entry, section, path }, sketch.groups);
     const pod = params && readPod(context, section, path, { model, params });
-    const price = readPrice(context, section.node('price'), join(path, 'price'), {
+    const price = readPrice(context, section.part('price'), {
       model,
       billed: params && billedAmountsOf({ ...pod, params }),
       currency,
@@ -286,10 +287,8 @@ export function readNodes(
     currency ??= price?.currency;
     const caller = { name: entry.key, model: name ?? '', params };
     const calls = readCalls(context, section.node('calls'), join(path, 'calls'), sketch.groups, caller);
-    const { offset, drift } = clock.values;
-    const { sync, onCrash } = disk.values;
-    if (params === undefined || offset === undefined || drift === undefined) return [];
-    if (sync === undefined || onCrash === undefined || name === undefined || count === undefined) return [];
+    const { clock, disk } = section.values;
+    if (!params || !clock || !disk || name === undefined || count === undefined) return [];
     if (count > (model.countMax ?? Infinity)) {
       const problem = { expected: `at most ${model.countMax} for ${model.name}`, received: String(count) };
       // Without a `count`, the number comes from the group that resizes this one.
@@ -307,21 +306,26 @@ export function readNodes(
     });
     checkFit(context, section, path, { ...pod, model, machines });
     const versions = readVersions(context, { name: entry.key, params, section, path }, sketch.groups);
-    const parts = {
+    const connections = readConnections(context, section, model);
+    const group = {
+      ...section.values,
+      name: entry.key,
+      model: name,
+      code: undefined,
+      count,
+      params,
+      env,
       calls,
-      ...readConnections(context, section.node('connections'), join(path, 'connections'), model),
+      connections,
       ...readFiles(context, section, path),
       ...pod,
-      ...(placement && { placement }),
-      ...(versions.length > 0 && { versions }),
-      ...(lifecycle && { lifecycle }),
-      ...(price && { price }),
+      placement,
+      versions: versions.length > 0 ? versions : undefined,
+      lifecycle,
+      price,
       ...readNodeSizes({ context, path, kinds: sketch.kinds, operations: declared.operations }, section),
-      ...(section.values.never && { never: section.values.never }),
-      clock: { offset, drift },
-      disk: { sync, onCrash },
     };
-    return [{ name: entry.key, model: name, count, params, ...(env && { env }), ...parts }];
+    return [withoutUndefined(group) as unknown as NodeGroup];
   });
   checkTraffic(context, sketch, nodes);
   return nodes;
@@ -366,18 +370,6 @@ function reportUnhandled(
       hint: `rename the operation that handles them, as in ${f}: [ … ]`,
     });
   }
-}
-
-function readPart<F extends AllFields['clock'] | AllFields['disk']>(
-  context: ScenarioContext,
-  section: NodeSection,
-  key: 'clock' | 'disk',
-  path: string,
-  fields: F,
-  at: number,
-) {
-  const node = section.node(key) ?? ({ kind: 'map', entries: [], offset: at } as const);
-  return readFields(context, node, join(path, key), fields, node.offset);
 }
 
 /**

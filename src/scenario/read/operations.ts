@@ -1,12 +1,13 @@
 /** Reads the operations of a client group with their shares, and the data type of its keys. */
+
 import { WEIGHT_TOLERANCE } from '../../language/distributions/weighted.js';
 import { flowText, type Node } from '../../language/document.js';
-import type { IssueParams } from '../../language/field.js';
 import { notation, percentNotation } from '../../language/quantity-format.js';
-import { join, type ParseContext, plain, quoted, received } from '../../language/section.js';
+import { readNode } from '../../language/read-settings.js';
+import { join, type ParseContext, quoted, received } from '../../language/section.js';
 import { NAME } from '../../language/selectors/selector.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
-import { weightField } from '../fields.js';
+import { WEIGHT } from '../keys/client.js';
 
 type Operations = ClientGroup['operations'];
 
@@ -26,20 +27,14 @@ export function readOperations(
   }
   let isValid = true;
   const operations = node.entries.map(({ key: f, keyOffset, value }) => {
-    const weight = weightField.safeParse(plain(value));
+    const weight = readNode(context, value, join(path, f), WEIGHT) as number | undefined;
     if (!NAME.test(f)) {
       const expected = 'a name that starts with a letter and has only letters, digits, - and _';
       context.reportAt(keyOffset, join(path, f), { expected, received: quoted(f), hint: undefined });
       isValid = false;
     }
-    if (!weight.success) {
-      const [issue] = weight.error.issues;
-      const params = issue?.code === 'custom' ? (issue.params as unknown as IssueParams) : undefined;
-      const other = { expected: issue?.message ?? 'a share', received: received(value), hint: undefined };
-      context.report(value, join(path, f), params ?? other);
-      isValid = false;
-    }
-    return { f, weight: weight.data ?? 0 };
+    isValid &&= weight !== undefined;
+    return { f, weight: weight ?? 0 };
   });
   if (!isValid) return undefined;
   const sum = operations.reduce((total, { weight }) => total + weight, 0);

@@ -1,17 +1,16 @@
 /** Reads the parameters of a model, checks them against its definition, and adds defaults. */
 
 import { invariant } from '../../kernel/invariant.js';
-import {
-  type Distribution,
-  isZero,
-  parseDistribution,
-  quantile,
-} from '../../language/distributions/index.js';
+import type { Json } from '../../kernel/json.js';
+import { type Distribution, isZero, quantile } from '../../language/distributions/index.js';
+import { distribution } from '../../language/distributions/setting.js';
 import type { Entry, Node } from '../../language/document.js';
-import type { IssueParams } from '../../language/field.js';
 import { expandSuffix } from '../../language/large-number.js';
 import { NOTHING_OUTSIDE, type Outside } from '../../language/outside.js';
-import { expectedQuantity, parseQuantity } from '../../language/quantity.js';
+import { parseQuantity } from '../../language/quantity.js';
+import { readScalar } from '../../language/read-settings.js';
+import { expectedOf, withVersion } from '../../language/read-value.js';
+import type { Reported } from '../../language/section.js';
 import {
   entriesOf,
   isNull,
@@ -19,6 +18,7 @@ import {
   type ParseContext,
   plain,
   received,
+  shown,
   unknownKey,
 } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
@@ -35,7 +35,7 @@ import {
 import type { StructuredSpec } from '../../model/structured.js';
 import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
 import { unusedParams } from '../applies-when.js';
-import type { ScenarioContext } from '../fields.js';
+import type { ScenarioContext } from '../context.js';
 import type { ParamSetting } from '../scenario.js';
 import { afterReset, isTolerated, reportNoEffect, tolerate } from './no-effect.js';
 import { defaultSection, isSection, readSection, type SectionSpec } from './params/sections.js';
@@ -43,11 +43,13 @@ import { NO_STRUCTURE, readStructured } from './params/structured.js';
 import { fractionalCoresHint, resourceHint } from './resource-hints.js';
 
 type Setting =
-  { readonly ok: true; readonly value: ParamSetting } | { readonly ok: false; readonly problem: IssueParams };
+  { readonly ok: true; readonly value: ParamSetting } | { readonly ok: false; readonly problem: Reported };
 
 type Settings = Readonly<Record<string, ParamSetting>>;
 
 type ValueSpec = Exclude<ParamSpec, SectionSpec | StructuredSpec>;
+
+const DELAY = distribution('duration', '');
 
 const ZONES_HINT = 'declare zones at the top of the file, as in regions: { us: { zones: 3 } }';
 
@@ -89,7 +91,7 @@ export function readParams(
     const stated = value === undefined || isNull(value) ? undefined : value;
     const setting =
       stated === undefined
-        ? defaultOf(param, context, groups, defaults?.[name])
+        ? defaultOf(param, context, groups, defaults?.[name] as Json | undefined)
         : param.kind === 'structured'
           ? readStructured(param, stated, join(path, name), {
               context,
@@ -187,10 +189,6 @@ export const fittedValues = (problems: readonly ParamProblem[]): Settings =>
     problems.flatMap(({ param, fitted }) => (fitted === undefined ? [] : [[param, fitted]])),
   );
 
-/** Adds the version to a name, as in `nginx@1.22` for `nginx`. Other names are returned unchanged. */
-const withVersion = (word: string, options: readonly string[]): string =>
-  options.find((option) => option.split('@')[0] === word) ?? word;
-
 /** Returns the names of a node's resources. Bounds and theoretical predictions use the first one by default. */
 export const resourcesOf = (model: AnyModel, settings: Settings, withUnmeasured = false): readonly string[] =>
   Object.entries(model.resources?.(visible(settings)) ?? {}).flatMap(([name, { hasMetrics = true }]) =>
@@ -251,7 +249,7 @@ function defaultOf(
   spec: ParamSpec,
   outside: Outside,
   groups: Groups,
-  instead?: unknown,
+  instead?: Json,
 ): ParamSetting | undefined {
   if (spec.kind === 'structured') return NO_STRUCTURE;
   if (isSection(spec)) return defaultSection(spec, outside);
@@ -273,54 +271,20 @@ function readParam(
   const setting = settingOf(spec, plain(node), context, groups);
   if (setting.ok) return setting.value;
   const { problem } = setting;
-  const shown = typeof problem.received === 'string' ? problem : { ...problem, received: received(node) };
   context.report(node, path, {
-    ...shown,
-    hint: fractionalCoresHint(name, String(plain(node))) ?? shown.hint,
+    ...problem,
+    hint: fractionalCoresHint(name, String(plain(node))) ?? problem.hint,
   });
   return undefined;
 }
 
-/** Reads a parameter with a single value, or `unlimited` or `none` if allowed. */
-function settingOf(spec: ValueSpec, given: unknown, outside: Outside, groups: Groups): Setting {
-  const limitless = 'unlimited' in spec && spec.unlimited === true;
-  if (limitless && given === 'unlimited') return { ok: true, value: Infinity };
-  if (spec.none !== undefined && given === 'none') return { ok: true, value: spec.none };
-  const setting = singleOf(spec, given, outside, groups);
-  if (setting.ok || !(limitless || spec.none !== undefined)) return setting;
-  const expected = `${setting.problem.expected}, or ${limitless ? 'unlimited' : 'none'}`;
-  return { ok: false, problem: { ...setting.problem, expected } };
-}
-
-function singleOf(spec: ValueSpec, given: unknown, outside: Outside, groups: Groups): Setting {
+/** Reads a parameter with a single value. */
+function settingOf(spec: ValueSpec, given: Json, outside: Outside, groups: Groups): Setting {
   const wrong = (expected: string, hint?: string): Setting => ({
     ok: false,
-    problem: { expected, received: shownValue(given), hint },
+    problem: { expected, received: shown(given), hint },
   });
   switch (spec.kind) {
-    case 'ratio':
-      return isText(given) ? parseQuantity('ratio', String(given), spec) : wrong(expectedQuantity('ratio'));
-    case 'duration':
-    case 'rate':
-    case 'size':
-    case 'bandwidth':
-      return isText(given) ? parseQuantity(spec.kind, String(given)) : wrong(expectedQuantity(spec.kind));
-    case 'delay': {
-      const expected = `${expectedQuantity('duration')}, or a distribution`;
-      if (!isText(given)) return wrong(expected);
-      const read = parseDistribution(String(given), { ...outside, of: 'duration' });
-      return read.ok ? { ok: true, value: { distribution: read.value } } : read;
-    }
-    case 'count': {
-      const { min = 0, max = COUNT_MAX } = spec;
-      const count = expandSuffix(given);
-      const range =
-        max === COUNT_MAX && !(Number(count) > max) ? `of at least ${min}` : `from ${min} to ${max}`;
-      const fits = Number.isSafeInteger(count) && Number(count) >= min && Number(count) <= max;
-      return fits
-        ? { ok: true, value: Number(count) }
-        : wrong(`a whole number ${range}`, rateHint(given, spec.per));
-    }
     case 'counts': {
       const counts = given === '' ? [] : [given].flat().map(expandSuffix);
       if (counts.some((each) => Number(each) > COUNT_MAX))
@@ -334,16 +298,18 @@ function singleOf(spec: ValueSpec, given: unknown, outside: Outside, groups: Gro
       const read = spec.read(given);
       return 'expected' in read ? { ok: false, problem: read } : { ok: true, value: { list: read } };
     }
-    case 'flag':
-      return typeof given === 'boolean' ? { ok: true, value: given } : wrong('true or false');
-    case 'choice': {
-      const word = withVersion(String(given), spec.options);
-      return isText(given) && spec.options.includes(word)
-        ? { ok: true, value: word }
-        : wrong(oneOf(spec.options), didYouMean(word, spec.options));
-    }
     case 'nodes':
       return nodesSetting(given, groups, wrong);
+    case 'delay': {
+      const read = readScalar(given, { ...spec, ...DELAY, expected: expectedOf(spec) }, outside);
+      const isDistribution = read.ok && typeof read.value === 'object';
+      return (isDistribution ? { ok: true, value: { distribution: read.value } } : read) as Setting;
+    }
+    default: {
+      const read = readScalar(given, spec, outside);
+      const hint = 'per' in spec && rateHint(given, spec.per);
+      return read.ok || !hint ? (read as Setting) : { ok: false, problem: { ...read.problem, hint } };
+    }
   }
 }
 
@@ -371,14 +337,6 @@ function nodesSetting(
   const bad = names.find((name) => typeof name !== 'string' || !known.includes(name));
   if (bad === undefined) return { ok: true, value: { nodes: names.map(String) } };
   return wrong(`a node group, or a list of them: ${oneOf(known)}`, didYouMean(String(bad), known));
-}
-
-const isText = (value: unknown): value is string | number =>
-  typeof value === 'string' || typeof value === 'number';
-
-function shownValue(value: unknown): string {
-  if (Array.isArray(value)) return 'a list';
-  return typeof value === 'object' ? 'a mapping' : String(value);
 }
 
 function reportProblems(

@@ -1,20 +1,20 @@
 /** Reads the keys `resources` and `runtime` of a node group. */
-import type { Node } from '../../language/document.js';
+
 import { printCpu, printMemory } from '../../language/pod-quantity.js';
-import { join, readFields, received, type Section } from '../../language/section.js';
+import type { Section } from '../../language/read-settings.js';
+import { join, received } from '../../language/section.js';
 import type { AnyModel, Resource } from '../../model/model.js';
 import {
   type Amounts,
-  amountFields,
   CORES,
+  type POD,
   type PodSpec,
   type Resources,
   type Runtime,
-  resourcesFields,
-  runtimeFields,
   THREADS,
 } from '../../sim/pods/resources.js';
-import type { AllFields, ScenarioContext } from '../fields.js';
+import type { ScenarioContext } from '../context.js';
+import type { NODE } from '../keys/node.js';
 import type { NodeGroup } from '../node-group.js';
 import { readGc } from './gc.js';
 import { readMemoryUse } from './memory.js';
@@ -31,7 +31,7 @@ interface Owner {
 
 export function readPod(
   context: ScenarioContext,
-  section: Section<AllFields['node']>,
+  section: Section<typeof NODE>,
   path: string,
   { model, params }: { readonly model: AnyModel; readonly params: NodeGroup['params'] },
 ): PodSpec {
@@ -40,10 +40,10 @@ export function readPod(
   if ((resources ?? runtime) === undefined) return {};
   const declared = model.resources?.(visible(params)) ?? {};
   const owner = { path, model, cores: declared[CORES], hasThreads: THREADS in declared };
-  const amounts = resources && readResources(context, resources, owner);
+  const amounts = resources && readResources(context, section.part('resources'), owner);
   return {
     ...(amounts && { resources: amounts }),
-    ...(runtime && { runtime: readRuntime(context, runtime, owner, amounts) }),
+    ...(runtime && { runtime: readRuntime(context, section.part('runtime'), owner, amounts) }),
   };
 }
 
@@ -53,18 +53,13 @@ const withoutCpu = ({ model }: Owner) => ({
   causes: [],
 });
 
-function readResources(context: ScenarioContext, node: Node, owner: Owner): Resources {
-  const path = join(owner.path, 'resources');
-  const hints = Object.fromEntries(
-    ['cpu', 'memory'].map((key) => [key, `put ${key} under requests or limits, as in Kubernetes`]),
-  );
-  const both = readFields(context, node, path, resourcesFields, node.offset, hints);
-  const read = (key: keyof Resources) => {
-    const given: Node = both.node(key) ?? { kind: 'map', entries: [], offset: node.offset };
-    return readFields(context, given, join(path, key), amountFields[key], given.offset);
-  };
-  const requests = read('requests');
-  const limits = read('limits');
+function readResources(
+  context: ScenarioContext,
+  { path, part }: Section<typeof POD.resources.keys>,
+  owner: Owner,
+): Resources {
+  const requests = part('requests');
+  const limits = part('limits');
   const report = (of: keyof Resources, key: keyof Amounts, expected: string, hint: string) => {
     const at = (of === 'requests' ? requests : limits).node(key)!;
     context.report(at, join(join(path, of), key), { expected, received: received(at), hint });
@@ -84,15 +79,22 @@ function readResources(context: ScenarioContext, node: Node, owner: Owner): Reso
       report(of, 'memory', 'at least 1Mi', 'a number without a unit is in bytes; write it as in 512Mi');
   if (owner.cores === undefined)
     reportNoEffect(context, limits.node('cpu'), `${path}.limits.cpu`, withoutCpu(owner));
-  const amounts = ({ values: { cpu, memory } }: typeof requests): Amounts => ({ cpu, memory });
+  const amounts = ({ values: { cpu, memory } }: typeof requests | typeof limits): Amounts => ({
+    cpu,
+    memory,
+  });
   return { requests: amounts(requests), limits: amounts(limits) };
 }
 
 const MEMORY_MIN = 1024 * 1024;
 
-function readRuntime(context: ScenarioContext, node: Node, owner: Owner, resources?: Resources): Runtime {
-  const path = join(owner.path, 'runtime');
-  const read = readFields(context, node, path, runtimeFields, node.offset);
+function readRuntime(
+  context: ScenarioContext,
+  read: Section<typeof POD.runtime.keys>,
+  owner: Owner,
+  resources?: Resources,
+): Runtime {
+  const { path } = read;
   const { cores } = owner;
   const at = join(path, 'scheduling');
   const given = read.node('scheduling');
@@ -111,11 +113,11 @@ function readRuntime(context: ScenarioContext, node: Node, owner: Owner, resourc
     });
   const memory = read.node('memory');
   const limited = { ...owner, limit: resources?.limits.memory };
-  const use = memory && readMemoryUse(context, memory, join(path, 'memory'), limited);
+  const use = memory && readMemoryUse(context, memory, read.part('memory'), limited);
   const gc = read.node('gc');
   return {
     ...(read.values as Runtime),
     ...(use && { memory: use }),
-    ...(gc && { gc: readGc(context, gc, join(path, 'gc'), { memory: use, memoryLimit: limited.limit }) }),
+    ...(gc && { gc: readGc(context, gc, read.part('gc'), { memory: use, memoryLimit: limited.limit }) }),
   };
 }

@@ -1,21 +1,22 @@
 /** Reads the key `price` of a node group. */
+
 import type { Currency } from '../../analysis/cost.js';
-import { childOf, type Node } from '../../language/document.js';
-import { join, readFields, received } from '../../language/section.js';
+import type { Section } from '../../language/read-settings.js';
+import { join, received } from '../../language/section.js';
 import { hostsNodes } from '../../model/control-plane.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Amounts } from '../../sim/pods/resources.js';
-import type { ScenarioContext } from '../fields.js';
-import { PRICE_KEYS, type Price, priceFields, TRAFFIC_KEYS, trafficFields } from '../price.js';
+import type { ScenarioContext } from '../context.js';
+import { PRICE_KEYS, type PRICES, type Price, TRAFFIC_KEYS, type TRAFFIC_PRICES } from '../price.js';
 import { isInfrastructure } from '../resized.js';
 
 /** The prices under `network.price`. They are the defaults for every group that has traffic. */
 export type TrafficPrices = Partial<Pick<Price, (typeof TRAFFIC_KEYS)[number]>>;
 
-export function readTrafficPrices(context: ScenarioContext, network: Node | undefined): TrafficPrices {
-  const node = childOf(network, 'price');
-  if (node === undefined) return {};
-  const read = readFields(context, node, 'network.price', trafficFields, node.offset);
+export function readTrafficPrices(
+  context: ScenarioContext,
+  read: Section<typeof TRAFFIC_PRICES>,
+): TrafficPrices {
   const { betweenZones, betweenRegions } = read.values;
   if (betweenZones && betweenRegions && betweenZones.currency !== betweenRegions.currency)
     context.report(read.node('betweenRegions')!, 'network.price.betweenRegions', {
@@ -40,23 +41,20 @@ interface Priced {
 /** Returns `undefined` if the group has no valid price. */
 export function readPrice(
   context: ScenarioContext,
-  given: Node | undefined,
-  path: string,
+  read: Section<typeof PRICES>,
   { model, billed, currency: earlier, traffic }: Priced,
 ): Price | undefined {
   const before = earlier ?? (traffic.betweenZones ?? traffic.betweenRegions)?.currency;
   const shared = model.program === undefined && !isInfrastructure(model) ? traffic : {};
-  const node: Node = given ?? { kind: 'map', entries: [], offset: 0 };
-  const read = readFields(context, node, path, priceFields, node.offset);
-  const { node: ofNode, core, memory, request, execution, transfer } = read.values;
+  const { path } = read;
   const { betweenZones = shared.betweenZones, betweenRegions = shared.betweenRegions } = read.values;
-  const prices = { node: ofNode, core, memory, request, execution, transfer, betweenZones, betweenRegions };
-  const report = (key: keyof typeof priceFields, expected: string, hint: string) => {
+  const prices = { ...read.values, betweenZones, betweenRegions };
+  const report = (key: keyof typeof PRICES, expected: string, hint: string) => {
     if (read.values[key] === undefined) return;
     const at = read.node(key)!;
     context.report(at, join(path, key), { expected, received: received(at), hint });
   };
-  const never = (key: keyof typeof priceFields, needs: string, hint: string) =>
+  const never = (key: keyof typeof PRICES, needs: string, hint: string) =>
     report(key, `${needs}; otherwise this setting has no effect`, hint);
   const currency = before ?? Object.values(prices).find((each) => each !== undefined)?.currency;
   for (const key of PRICE_KEYS)
@@ -93,5 +91,5 @@ export function readPrice(
 
   return currency === undefined || PRICE_KEYS.every((key) => prices[key] === undefined)
     ? undefined
-    : { currency, ...prices };
+    : ({ currency, ...prices } as Price);
 }

@@ -1,18 +1,14 @@
 /** Reads the `schedule` of a client group, which takes the place of its arrivals and operations. */
+
 import type { Json } from '../../kernel/json.js';
 import { childOf, type Node } from '../../language/document.js';
-import {
-  itemsOf,
-  join,
-  type ParseContext,
-  readFields,
-  received,
-  type Section,
-} from '../../language/section.js';
+import { readSettings, type Section } from '../../language/read-settings.js';
+import { itemsOf, join, type ParseContext, received } from '../../language/section.js';
 import type { Groups } from '../../sim/declared-groups.js';
 import type { ClientGroup, ScheduledOperation } from '../../sim/workload/client-group.js';
 import { sharesOf } from '../../sim/workload/schedule.js';
-import { type AllFields, scheduledFields } from '../fields.js';
+import type { CLIENT } from '../keys/client.js';
+import { SCHEDULED } from '../keys/client.js';
 
 /** Fields that cannot be combined with a schedule. */
 export const NOT_WITH_SCHEDULE = [
@@ -40,7 +36,7 @@ export function scheduledOperations(node: Node): ClientGroup['operations'] | und
 /** Returns the valid entries of the group's schedule, or `undefined` if it has no schedule. */
 export function readSchedule(
   context: ParseContext,
-  { node, values }: Section<AllFields['client']>,
+  { node, values }: Section<typeof CLIENT>,
   path: string,
   groups: Groups,
   duration = Infinity,
@@ -61,9 +57,9 @@ export function readSchedule(
   const { count = Infinity, target = '' } = values;
   const targets = groups.get(target)?.count ?? Infinity;
   return itemsOf(context, list, where, EXAMPLE).flatMap((item, i) => {
-    const entry = readFields(context, item, join(where, i), scheduledFields, item.offset);
+    const entry = readSettings(context, item, join(where, i), SCHEDULED, item.offset);
     const { at, client, f, key = 0, value = null, to } = entry.values;
-    const report = (name: keyof typeof scheduledFields, expected: string) => {
+    const report = (name: keyof typeof SCHEDULED, expected: string) => {
       const given = entry.node(name)!;
       context.report(given, join(join(where, i), name), {
         expected,

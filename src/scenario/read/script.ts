@@ -1,8 +1,10 @@
 /** Rules for client groups with a `script`, which takes the place of their arrivals and operations. */
+
 import type { Node } from '../../language/document.js';
-import { join, type ParseContext, type Section } from '../../language/section.js';
+import type { Section } from '../../language/read-settings.js';
+import { join, type ParseContext } from '../../language/section.js';
 import type { Groups } from '../../sim/declared-groups.js';
-import type { AllFields } from '../fields.js';
+import type { CLIENT } from '../keys/client.js';
 
 /** Fields that cannot be combined with a script. */
 export const NOT_WITH_SCRIPT = [
@@ -17,15 +19,15 @@ export const NOT_WITH_SCRIPT = [
 ] as const;
 
 /** Returns the fields of this client group. `arrivals` is not required if the group has a script or a schedule. */
-export function withScript<F extends AllFields['client']>(node: Node, fields: F): F {
+export function withScript<F extends typeof CLIENT>(node: Node, fields: F): F {
   if (node.kind !== 'map' || !node.entries.some(({ key }) => key === 'script' || key === 'schedule'))
     return fields;
-  return { ...fields, arrivals: fields.arrivals.prefault('trace([0s])') };
+  return { ...fields, arrivals: { ...fields.arrivals, default: 'trace([0s])' } };
 }
 
 export function checkScript(
   context: ParseContext,
-  { node, values }: Section<AllFields['client']>,
+  { node, values }: Section<typeof CLIENT>,
   path: string,
   groups: Groups,
 ): void {

@@ -1,29 +1,34 @@
 /** Rules for client groups with `sessions`. */
+
 import { childOf, type Node } from '../../language/document.js';
-import { join, received, type Section } from '../../language/section.js';
+import { NOTHING_OUTSIDE } from '../../language/outside.js';
+import type { Section } from '../../language/read-settings.js';
+import { readScalar } from '../../language/read-settings.js';
+import { join, plain, received } from '../../language/section.js';
 import { holdsSessions, OPEN_SESSION } from '../../model/connections.js';
 import { isOfSessions } from '../../sim/calls/connection.js';
 import { withProgram } from '../../sim/calls/programs.js';
 import type { Groups } from '../../sim/declared-groups.js';
 import type { ServersOf } from '../../sim/steps/call-graph.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
-import type { AllFields, ScenarioContext } from '../fields.js';
+import type { ScenarioContext } from '../context.js';
+import type { CLIENT } from '../keys/client.js';
 import { reportNoEffect } from './no-effect.js';
 
-type ClientSection = Section<AllFields['client']>;
+type ClientSection = Section<typeof CLIENT>;
 
 /**
  * Returns the fields of this client group. Sessions need no `arrivals`, because they may only receive messages. By
  * default each has a key of its own.
  */
-export function withSessions<F extends AllFields['client']>(node: Node, fields: F): F {
+export function withSessions<F extends typeof CLIENT>(node: Node, fields: F): F {
   const sessions = childOf(node, 'sessions');
   if (sessions === undefined) return fields;
-  const count = sessions.kind === 'scalar' ? fields.sessions.safeParse(sessions.value).data : undefined;
+  const count = readScalar(plain(sessions), fields.sessions, NOTHING_OUTSIDE);
   return {
     ...fields,
-    arrivals: fields.arrivals.prefault('trace([0s])'),
-    keys: fields.keys.prefault(`uniform(${count ?? 1})`),
+    arrivals: { ...fields.arrivals, default: 'trace([0s])' },
+    keys: { ...fields.keys, default: `uniform(${count.ok ? count.value : 1})` },
   };
 }
 

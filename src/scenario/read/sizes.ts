@@ -1,7 +1,9 @@
 /** Reads `requestSize`, `responseSize` and `bandwidth`. */
-import type * as z from 'zod';
+
 import type { Node } from '../../language/document.js';
-import { join, readFields, received, type Section } from '../../language/section.js';
+import { readNode, readSettings, type Section } from '../../language/read-settings.js';
+import { isNull, join, received } from '../../language/section.js';
+import type { Setting, ValueOf } from '../../language/setting.js';
 import type { OperationKinds } from '../../model/operations.js';
 import {
   type Bandwidth,
@@ -11,8 +13,11 @@ import {
   type SizeTable,
   UNNAMED,
 } from '../../sim/world/wire/sizes.js';
-import type { AllFields, ScenarioContext } from '../fields.js';
-import { bandwidthFields, sizeField } from '../sizes.js';
+import type { ScenarioContext } from '../context.js';
+import type { CLIENT } from '../keys/client.js';
+import type { NODE } from '../keys/node.js';
+import { BANDWIDTH } from '../keys/node.js';
+import { SIZE } from '../sizes.js';
 
 interface Place {
   readonly context: ScenarioContext;
@@ -26,7 +31,7 @@ interface Place {
 
 export function readNodeSizes(
   place: Place,
-  { node }: Section<AllFields['node']>,
+  { node }: Section<typeof NODE>,
 ): Sizes & { readonly bandwidth?: Bandwidth } {
   const requestSize = readTable(place, 'requestSize', node('requestSize'));
   const responseSize = readTable(place, 'responseSize', node('responseSize'));
@@ -39,7 +44,7 @@ export function readNodeSizes(
 }
 
 /** `size` stands for the response size of reads, and for the request size of other operations. */
-export function readClientSizes(place: Place, { node }: Section<AllFields['client']>): Sizes {
+export function readClientSizes(place: Place, { node }: Section<typeof CLIENT>): Sizes {
   const { context, path, kinds, operations = [] } = place;
   for (const key of ['size', ...SIZE_KEYS] as const)
     if (node(key) && (node('driver') ?? node('script')))
@@ -75,21 +80,20 @@ function readTable(place: Place, key: keyof Sizes | 'size', node: Node | undefin
       received: received(node),
       hint: 'the size of a pushed frame is the responseSize of its receivers',
     });
-  const field = sizeField(context).optional();
   if (node.kind === 'map') {
     const names = operations
       ? [...kinds.extend(operations), ...operations.map((f) => kinds.kindOf(f))]
       : node.entries.map((each) => each.key);
-    const { values } = readFields(
+    const { values } = readSettings(
       context,
       node,
       join(path, key),
-      Object.fromEntries(names.map((f) => [f, field])),
+      Object.fromEntries(names.map((f) => [f, SIZE])),
       node.offset,
     );
     return Object.fromEntries(Object.entries(values).flatMap(([f, size]) => (size ? [[f, size]] : [])));
   }
-  const size = readScalar(place, key, node, field);
+  const size = readOne(place, key, node, SIZE);
   // A size that would apply to no operation is meant for all of them.
   const isForAll =
     key !== 'size' && operations && (areAlike || operations.every((f) => !carriesData(key, f, kinds)));
@@ -98,26 +102,18 @@ function readTable(place: Place, key: keyof Sizes | 'size', node: Node | undefin
 
 function readBandwidth(place: Place, node: Node | undefined): Bandwidth | undefined {
   if (node?.kind === 'map') {
-    const { values } = readFields(
+    const { values } = readSettings(
       place.context,
       node,
       join(place.path, 'bandwidth'),
-      bandwidthFields,
+      BANDWIDTH,
       node.offset,
     );
     return { in: values.in ?? Infinity, out: values.out ?? Infinity };
   }
-  const both = node && readScalar(place, 'bandwidth', node, bandwidthFields.in);
+  const both = node && readOne(place, 'bandwidth', node, BANDWIDTH.in);
   return both === undefined ? undefined : { in: both, out: both };
 }
 
-function readScalar<T>(
-  { context, path }: Place,
-  key: string,
-  value: Node,
-  field: z.ZodType<T>,
-): T | undefined {
-  const { offset } = value;
-  const section: Node = { kind: 'map', entries: [{ key, keyOffset: offset, value }], offset };
-  return readFields(context, section, path, { [key]: field }, offset).values[key];
-}
+const readOne = <S extends Setting>({ context, path }: Place, key: string, node: Node, setting: S) =>
+  (isNull(node) ? undefined : readNode(context, node, join(path, key), setting)) as ValueOf<S> | undefined;

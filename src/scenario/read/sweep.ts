@@ -9,6 +9,7 @@
  * The last line defines two named alternatives. `foretell run` does not sweep, but it still checks that the file is
  * valid with each value.
  */
+
 import {
   type Entry,
   entriesIn,
@@ -26,23 +27,10 @@ import {
   received,
 } from '../../language/section.js';
 import { isAlternative } from '../alternatives.js';
-import type { ScenarioContext } from '../fields.js';
+import type { ScenarioContext } from '../context.js';
+import { TOP } from '../keys/top.js';
 import { moved } from '../settings.js';
 import { MOST_VALUES, parseValues } from '../sweep-values.js';
-
-/** Top-level keys, which cannot be used as the key of named alternatives. */
-const SECTIONS: readonly string[] = [
-  'keyClasses',
-  'regions',
-  'stacks',
-  'nodes',
-  'network',
-  'clients',
-  'faults',
-  'expect',
-  'observe',
-  'report',
-];
 
 /** One swept parameter. `values` holds the values of a path, or the names of alternatives, in `--set` notation. */
 export interface SweptPath {
@@ -111,7 +99,7 @@ const WORD = /^[A-Za-z][\w -]*$/;
 /** Returns the name of each alternative as a YAML scalar, or an empty list if any alternative is invalid. */
 function namesOf(context: ScenarioContext, value: Node, path: string, here: string): readonly Node[] {
   const alternatives = entriesIn(value);
-  if (Object.hasOwn(context.fields.top, path) || SECTIONS.includes(path) || !WORD.test(path)) {
+  if (Object.hasOwn(TOP, path) || !WORD.test(path)) {
     const hint = 'put named alternatives under a new key, such as mode';
     context.report(value, here, { expected: VALUES, received: received(value), hint });
     return [];

@@ -2,28 +2,25 @@
 
 import { isOwnKeys } from '../../analysis/history/own-keys.js';
 import type { Node } from '../../language/document.js';
-import {
-  entriesOf,
-  isNull,
-  join,
-  type ParseContext,
-  quoted,
-  readFields,
-  type Section,
-} from '../../language/section.js';
+import { defaultOf, readSettings, type Section } from '../../language/read-settings.js';
+import { entriesOf, isNull, join, type ParseContext, quoted } from '../../language/section.js';
 import { NAME } from '../../language/selectors/selector.js';
+import type { ValueOf } from '../../language/setting.js';
 import { TXN } from '../../model/transaction.js';
 import type { Group, Groups } from '../../sim/declared-groups.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { dataOf, type TransactionKinds } from '../../sim/workload/transaction-kinds/index.js';
 import { type Describe, offeredBy, READ_AND_WRITE } from '../defaults/operations.js';
 import { transactionsAt } from '../expectations/client-keywords.js';
-import { type AllFields, transactionField } from '../fields.js';
+import type { CLIENT } from '../keys/client.js';
+import { TRANSACTION } from '../keys/client.js';
 import { readOperations } from './operations.js';
 import { scheduledOperations } from './schedule.js';
 import { NO_OPERATIONS, onlyListens } from './sessions.js';
 
 const EXPECTED = 'transactions by name, such as { pay: transfer, total: audit }';
+
+const LIST_APPEND = defaultOf({ ...TRANSACTION, default: 'list-append' }) as ValueOf<typeof TRANSACTION>;
 
 export interface Workload {
   /** The operations with their shares, or `undefined` after an error. */
@@ -34,7 +31,7 @@ export interface Workload {
 /** Reads `operations` and `transactions`. If only one of them is set, the other is derived from it. */
 export function readWorkload(
   context: ParseContext,
-  { node, values }: Section<AllFields['client']>,
+  { node, values }: Section<typeof CLIENT>,
   path: string,
   groups: Groups,
   describe: Describe,
@@ -66,7 +63,7 @@ export function readWorkload(
       });
     return {
       operations,
-      transactions: hasTxn ? { [TXN]: transactionField.parse('list-append') } : undefined,
+      transactions: hasTxn ? { [TXN]: LIST_APPEND } : undefined,
     };
   }
   const transactions = readTransactions(context, named, join(path, 'transactions'), groups, values.target);
@@ -101,8 +98,8 @@ function readTransactions(
   if (node.kind !== 'map') return undefined;
   if (entries.length === 0)
     context.report(node, path, { expected: EXPECTED, received: 'none', hint: undefined });
-  const fields = Object.fromEntries(entries.map(({ key }) => [key, transactionField]));
-  const { values } = readFields(context, node, path, fields, node.offset);
+  const fields = Object.fromEntries(entries.map(({ key }) => [key, TRANSACTION]));
+  const { values } = readSettings(context, node, path, fields, node.offset);
   let first: { readonly name: string; readonly data: string | undefined } | undefined = transactionsAt(
     target,
     groups,

@@ -7,7 +7,7 @@
  */
 import type { Entry, Node } from '../../language/document.js';
 import { join } from '../../language/section.js';
-import type { ScenarioContext } from '../fields.js';
+import type { ScenarioContext } from '../context.js';
 import type { Hunting } from '../scenario.js';
 import { parseVary, textOf, type Varied } from '../vary.js';
 import { type Check, readSweep } from './sweep.js';

@@ -1,20 +1,22 @@
 /** Reads the key `versions` of a node group. */
 
 import { type Entry, entriesIn, type Node } from '../../language/document.js';
-import { entriesOf, join, quoted, readFields, type Section } from '../../language/section.js';
+import { readSettings, type Section } from '../../language/read-settings.js';
+import { entriesOf, join, quoted } from '../../language/section.js';
 import { NAME } from '../../language/selectors/selector.js';
 import { FIRST_VERSION } from '../../model/control-plane.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Groups } from '../../sim/declared-groups.js';
-import type { Defects } from '../../sim/deployments/defects.js';
-import type { AllFields, ScenarioContext } from '../fields.js';
+import type { ScenarioContext } from '../context.js';
+import type { NODE } from '../keys/node.js';
+import { VERSION } from '../keys/node.js';
 import type { NodeGroup, Version } from '../node-group.js';
 import { calleesOf } from '../policy-usage.js';
 import { checkLeakOfVersion } from './memory.js';
-import { reportNoEffect } from './no-effect.js';
+import { reportInapplicable, reportNoEffect } from './no-effect.js';
 import { readParams, visible } from './params.js';
 
-type NodeSection = Section<AllFields['node']>;
+type NodeSection = Section<typeof NODE>;
 
 /** The names of all versions, or `undefined` if the group has only the first. */
 export function versionNames(section: NodeSection): readonly string[] | undefined {
@@ -57,16 +59,9 @@ function readVersion(
       received: quoted(name),
       hint: undefined,
     });
-  const read = readFields(context, value, path, context.fields.version, keyOffset);
-  const { errors, slowdown, after, rampUp, above, crashAfter, leak, neverReady } = read.values;
+  const read = readSettings(context, value, path, VERSION, keyOffset);
   checkLeakOfVersion(context, read, path, groups.get(base.name)!);
-  if (errors === 0 && slowdown === 1)
-    for (const key of ['after', 'rampUp', 'above'] as const)
-      reportNoEffect(context, read.node(key), join(path, key), {
-        needs: 'errors or a slowdown',
-        hint: `set errors or slowdown, or remove ${key}`,
-        causes: [join(path, 'errors'), join(path, 'slowdown')],
-      });
+  reportInapplicable(context, read);
   if (model!.program !== undefined)
     reportNoEffect(context, read.node('above'), join(path, 'above'), {
       needs: 'a model',
@@ -80,9 +75,7 @@ function readVersion(
       causes: [],
     });
   const params = readOverrides(context, read.node('params'), join(path, 'params'), base, groups);
-  const defects = { errors, slowdown, after, rampUp, above, crashAfter, leak, neverReady } as Defects;
-  const isComplete = [errors, slowdown, after, rampUp, neverReady].every((each) => each !== undefined);
-  return isComplete && params ? { name, params, defects } : undefined;
+  return read.complete && params && { name, params, defects: read.complete };
 }
 
 /** The overrides are checked together with the parameters that they leave unchanged. */

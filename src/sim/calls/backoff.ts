@@ -9,9 +9,9 @@ import { type Duration, END_OF_TIME } from '../../kernel/time.js';
 import type { Variant } from '../../language/variants.js';
 import type { Backoff, Growth } from '../../model/policy.js';
 
-const base = { is: 'duration', positive: true } as const;
-const cap = { is: 'duration', byDefault: '30s', unlimited: true, positive: true } as const;
-const growing = { base, cap, factor: { is: 'number', byDefault: '2' } } as const;
+const base = { kind: 'duration', positive: true } as const;
+const cap = { kind: 'duration', default: '30s', unlimited: true, positive: true } as const;
+const growing = { base, cap, factor: { kind: 'number', default: '2' } } as const;
 
 /** Raises the default `cap` to `base` if `base` is longer. */
 const fit = (data: Pick<Growth, 'base' | 'cap'>, isWritten: (name: 'cap') => boolean) =>
@@ -39,9 +39,9 @@ export const BACKOFFS: readonly Variant[] = [
     fit,
     arguments: {
       ...growing,
-      jitter: { is: 'ratio', byDefault: '0%' },
-      extra: { is: 'ratio', byDefault: '0%' },
-      noise: { is: 'duration', byDefault: '0s' },
+      jitter: { kind: 'ratio', default: '0%' },
+      extra: { kind: 'ratio', default: '0%' },
+      noise: { kind: 'duration', default: '0s' },
     },
   },
   {
@@ -52,8 +52,8 @@ export const BACKOFFS: readonly Variant[] = [
     fit,
     arguments: {
       ...growing,
-      jitter: { is: 'ratio', byDefault: '0%' },
-      extra: { is: 'ratio', byDefault: '0%' },
+      jitter: { kind: 'ratio', default: '0%' },
+      extra: { kind: 'ratio', default: '0%' },
     },
   },
   {
@@ -64,8 +64,8 @@ export const BACKOFFS: readonly Variant[] = [
     fit,
     arguments: {
       ...growing,
-      throttled: { ...base, or: 'same', byDefault: 'same' },
-      step: { ...base, byDefault: '1ns' },
+      throttled: { ...base, or: 'same', default: 'same' },
+      step: { ...base, default: '1ns' },
     },
   },
   {

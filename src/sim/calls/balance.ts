@@ -54,7 +54,7 @@ export const BALANCES: readonly Variant[] = [
     name: 'weighted',
     about: 'Uses the nodes in turn, in proportion to their weights.',
     example: 'weighted(5, 1, 1)',
-    arguments: { weights: { is: 'counts' } },
+    arguments: { weights: { kind: 'counts' } },
   },
   {
     name: 'penalties',
@@ -62,9 +62,9 @@ export const BALANCES: readonly Variant[] = [
       'Weighted round robin, as in undici’s BalancedPool. A connection error lowers a node’s weight by `penalty`, and each new connection raises it again. Connections close after they have been unused for the duration `idle`.',
     example: 'penalties(100, 15)',
     arguments: {
-      weight: { is: 'count', byDefault: '100', positive: true },
-      penalty: { is: 'count', byDefault: '15' },
-      idle: { is: 'duration', byDefault: '4s', unlimited: true },
+      weight: { kind: 'count', default: '100', positive: true },
+      penalty: { kind: 'count', default: '15' },
+      idle: { kind: 'duration', default: '4s', unlimited: true },
     },
   },
   {
@@ -79,14 +79,14 @@ export const BALANCES: readonly Variant[] = [
     about:
       'Samples the given number of nodes at random, and chooses the node with the fewest pending requests from this caller.',
     example: 'power-of-d(2)',
-    arguments: { of: { is: 'count', byDefault: '2', positive: true, max: 10_000 } },
+    arguments: { of: { kind: 'count', default: '2', positive: true, max: 10_000 } },
   },
   {
     name: 'peak-ewma',
     about:
       'Chooses the node with the lowest product of latency and pending requests. The latency is a moving average with the time constant `decay`.',
     example: 'peak-ewma(decay=10s)',
-    arguments: { decay: { is: 'duration', byDefault: '10s', positive: true } },
+    arguments: { decay: { kind: 'duration', default: '10s', positive: true } },
   },
   {
     name: 'hash',
@@ -106,14 +106,14 @@ export const BALANCES: readonly Variant[] = [
     about:
       'Sends all requests to the primary. After a promotion, the caller keeps using the old primary for the duration `failoverDelay`, as with a cached DNS record. A write that reaches any other node fails immediately and has no effect. Requires a model with a primary.',
     example: 'primary(failoverDelay=5s)',
-    arguments: { failoverDelay: { is: 'duration', byDefault: '0s' } },
+    arguments: { failoverDelay: { kind: 'duration', default: '0s' } },
   },
   {
     name: 'read-replicas',
     about:
       'Sends writes to the primary, as `primary` does, and sends reads to the other nodes in turn. If a replica refuses the connection, the read goes to another replica, or to the primary if none is left, without counting as a retry. A replica that stops responding is skipped for 1 s at first, and for up to 8 s if it stays silent.',
     example: 'read-replicas(failoverDelay=5s)',
-    arguments: { failoverDelay: { is: 'duration', byDefault: '0s' } },
+    arguments: { failoverDelay: { kind: 'duration', default: '0s' } },
   },
 ];
 

@@ -13,14 +13,14 @@ import { callsMin, createWindow } from './breaker/windows.js';
 type Share = Extract<BreakerData, { readonly kind: 'share' }>;
 
 const commonArguments = {
-  open: { is: 'duration', byDefault: '30s', positive: true },
-  probes: { is: 'count', byDefault: '1', positive: true },
-  slow: { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true },
-  timeouts: { is: 'flag', byDefault: 'true' },
-  tolerate: { is: 'ratio', byDefault: '0%' },
-  wait: { is: 'flag', byDefault: 'false' },
-  late: { is: 'name', options: ['ignored', 'counted', 'probes'], byDefault: 'ignored' },
-  full: { is: 'flag', byDefault: 'false' },
+  open: { kind: 'duration', default: '30s', positive: true },
+  probes: { kind: 'count', default: '1', positive: true },
+  slow: { kind: 'duration', default: 'unlimited', unlimited: true, positive: true },
+  timeouts: { kind: 'flag', default: 'true' },
+  tolerate: { kind: 'ratio', default: '0%' },
+  wait: { kind: 'flag', default: 'false' },
+  late: { kind: 'choice', options: ['ignored', 'counted', 'probes'], default: 'ignored' },
+  full: { kind: 'flag', default: 'false' },
 } as const;
 
 const COMMON_ARGUMENTS =
@@ -32,20 +32,20 @@ export const BREAKERS: readonly Variant[] = [
     name: 'failures',
     about: `Opens after the given number of consecutive failures. ${COMMON_ARGUMENTS}`,
     example: 'failures(5, open=10s)',
-    arguments: { inRow: { is: 'count', positive: true }, ...commonArguments },
+    arguments: { inRow: { kind: 'count', positive: true }, ...commonArguments },
   },
   {
     name: 'share',
     about: `Opens when the given percentage of the calls in a window has failed, provided that the window has at least \`min\` calls. \`last\` sets the size of the window as a number of calls, and \`within\` sets it as a duration. If \`within\` is set, \`last\` defaults to unlimited. The defaults of \`last\` and \`min\` are adjusted so that \`min\` does not exceed \`last\`. \`min=auto\` requires a full window of \`last\` calls. If \`within\` is set, it requires enough calls for 5 failures per second instead. \`window=rolling\` counts as opossum does, including rejected calls, and \`window=sampled\` as cockatiel does. With either of these windows, the breaker opens only when the share is exceeded. The other arguments are the same as for \`failures\`.`,
     example: 'share(50%, last=20, open=10s)',
     arguments: {
-      share: { is: 'ratio', positive: true },
-      last: { is: 'count', byDefault: '100', unlimited: true, positive: true },
-      within: { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true },
-      min: { is: 'count', or: 'auto', byDefault: '10', positive: true },
+      share: { kind: 'ratio', positive: true },
+      last: { kind: 'count', default: '100', unlimited: true, positive: true },
+      within: { kind: 'duration', default: 'unlimited', unlimited: true, positive: true },
+      min: { kind: 'count', or: 'auto', default: '10', positive: true },
       ...commonArguments,
-      window: { is: 'name', options: ['exact', 'rolling', 'sampled'], byDefault: 'exact' },
-      buckets: { is: 'count', byDefault: '10', positive: true, max: 10_000 },
+      window: { kind: 'choice', options: ['exact', 'rolling', 'sampled'], default: 'exact' },
+      buckets: { kind: 'count', default: '10', positive: true, max: 10_000 },
     },
     fit: fitShare,
     check: checkShare,

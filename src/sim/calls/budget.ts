@@ -16,8 +16,8 @@ export const BUDGETS: readonly Variant[] = [
       'Limits retries to the given percentage of operations. With 10%, every ten operations earn one retry. At most `saved` unused retries accumulate.',
     example: 'share(10%)',
     arguments: {
-      share: { is: 'ratio', positive: true },
-      saved: { is: 'count', byDefault: '10', positive: true },
+      share: { kind: 'ratio', positive: true },
+      saved: { kind: 'count', default: '10', positive: true },
     },
   },
   {
@@ -26,11 +26,11 @@ export const BUDGETS: readonly Variant[] = [
       'A token bucket with the given number of tokens. A retry costs `retry` tokens, or `timeout` tokens after a timeout, or `throttled` tokens after throttling. A successful retry returns its cost. A success without a retry adds `refund` tokens.',
     example: 'tokens(500)',
     arguments: {
-      tokens: { is: 'count', positive: true },
-      retry: { is: 'count', byDefault: '5', positive: true },
-      timeout: { is: 'count', byDefault: '10', positive: true },
-      refund: { is: 'count', byDefault: '1' },
-      throttled: { is: 'count', or: 'same', byDefault: 'same', positive: true },
+      tokens: { kind: 'count', positive: true },
+      retry: { kind: 'count', default: '5', positive: true },
+      timeout: { kind: 'count', default: '10', positive: true },
+      refund: { kind: 'count', default: '1' },
+      throttled: { kind: 'count', or: 'same', default: 'same', positive: true },
     },
   },
   {
@@ -38,7 +38,7 @@ export const BUDGETS: readonly Variant[] = [
     about:
       'Retry throttling as in gRPC. Each retryable failure costs one token, and each success adds `ratio` tokens. A retry is sent only if more than half of the tokens remain after its backoff.',
     example: 'throttling(10, 0.1)',
-    arguments: { tokens: { is: 'count', positive: true }, ratio: { is: 'number' } },
+    arguments: { tokens: { kind: 'count', positive: true }, ratio: { kind: 'number' } },
   },
 ];
 

@@ -36,37 +36,37 @@ export const FREE_CONNECTION: PooledConnection = {
   validationTimeout: 5 * SECOND,
 };
 
-const optionalTime = { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true } as const;
-const flag = { is: 'flag', byDefault: 'false' } as const;
+const optionalTime = { kind: 'duration', default: 'unlimited', unlimited: true, positive: true } as const;
+const flag = { kind: 'flag', default: 'false' } as const;
 
 const common = (roundTrips: number, cpu: string, memory: string) =>
   ({
     maxAge: optionalTime,
     connectTimeout: optionalTime,
     heartbeat: optionalTime,
-    heartbeatTimeout: { is: 'duration', byDefault: '20s', positive: true },
-    roundTrips: { is: 'count', byDefault: String(roundTrips), max: 20 },
-    cpu: { is: 'duration', byDefault: cpu },
-    memory: { is: 'size', byDefault: memory },
+    heartbeatTimeout: { kind: 'duration', default: '20s', positive: true },
+    roundTrips: { kind: 'count', default: String(roundTrips), max: 20 },
+    cpu: { kind: 'duration', default: cpu },
+    memory: { kind: 'size', default: memory },
   }) as const;
 
 const pooled = (costs: ReturnType<typeof common>, callerCpu: string) =>
   ({
     arguments: {
-      idle: { is: 'duration', byDefault: 'unlimited', unlimited: true },
-      min: { is: 'count', byDefault: '0', max: 10_000 },
-      streams: { is: 'count', byDefault: '1', positive: true, unlimited: true },
+      idle: { kind: 'duration', default: 'unlimited', unlimited: true },
+      min: { kind: 'count', default: '0', max: 10_000 },
+      streams: { kind: 'count', default: '1', positive: true, unlimited: true },
       ...costs,
-      callerCpu: { is: 'duration', byDefault: callerCpu },
+      callerCpu: { kind: 'duration', default: callerCpu },
       hint: flag,
       closeOnError: flag,
-      maxIdle: { is: 'count', byDefault: 'unlimited', positive: true, unlimited: true },
+      maxIdle: { kind: 'count', default: 'unlimited', positive: true, unlimited: true },
       single: flag,
       keepTrying: flag,
       loginTimeout: optionalTime,
       capPause: flag,
-      validateAfter: { is: 'duration', byDefault: 'unlimited', unlimited: true },
-      validationTimeout: { is: 'duration', byDefault: '5s', positive: true },
+      validateAfter: { kind: 'duration', default: 'unlimited', unlimited: true },
+      validationTimeout: { kind: 'duration', default: '5s', positive: true },
     },
     check: checkPooled,
   }) satisfies Partial<Variant>;
@@ -99,7 +99,7 @@ const ofSessions = (costs: ReturnType<typeof common>, message: string) =>
   ({
     ...costs,
     roundTrips: { ...costs.roundTrips, min: 1 },
-    message: { is: 'duration', byDefault: message },
+    message: { kind: 'duration', default: message },
     buffer: flag,
   }) as const;
 

@@ -11,12 +11,12 @@ import type { Eject } from '../../model/policy.js';
 
 const checks = (min: string) =>
   ({
-    every: { is: 'duration', byDefault: '10s', positive: true },
-    base: { is: 'duration', byDefault: '30s', positive: true },
-    cap: { is: 'duration', byDefault: '300s', positive: true },
-    max: { is: 'ratio', byDefault: '10%' },
-    min: { is: 'count', byDefault: min, positive: true },
-    members: { is: 'count', byDefault: '5', positive: true },
+    every: { kind: 'duration', default: '10s', positive: true },
+    base: { kind: 'duration', default: '30s', positive: true },
+    cap: { kind: 'duration', default: '300s', positive: true },
+    max: { kind: 'ratio', default: '10%' },
+    min: { kind: 'count', default: min, positive: true },
+    members: { kind: 'count', default: '5', positive: true },
   }) as const;
 
 export const EJECTS: readonly Variant[] = [
@@ -26,14 +26,14 @@ export const EJECTS: readonly Variant[] = [
     about:
       'Periodically ejects nodes whose failure rate exceeds the given percentage. `max` limits the percentage of nodes that are ejected. The check runs only if at least `members` nodes have each received `min` attempts. A node stays ejected for `base` times its number of ejections, up to `cap`.',
     example: 'share(85%, every=10s)',
-    arguments: { share: { is: 'ratio', byDefault: '85%' }, ...checks('50') },
+    arguments: { share: { kind: 'ratio', default: '85%' }, ...checks('50') },
   },
   {
     name: 'outliers',
     about:
       'Like `share`, but ejects nodes whose failure rate is the given number of standard deviations above the mean. If several nodes fail, the standard deviation grows and all of them may stay in use.',
     example: 'outliers(1.9)',
-    arguments: { deviations: { is: 'number', byDefault: '1.9' }, ...checks('100') },
+    arguments: { deviations: { kind: 'number', default: '1.9' }, ...checks('100') },
   },
 ];
 

@@ -12,13 +12,13 @@ export const FALLBACKS: readonly Variant[] = [
     name: 'value',
     about: 'Returns the given value as the response.',
     example: 'value(null)',
-    arguments: { value: { is: 'json' } },
+    arguments: { value: { kind: 'json' } },
   },
   {
     name: 'call',
     about: 'Sends the request to another node group.',
     example: 'call(replicas)',
-    arguments: { group: { is: 'name' } },
+    arguments: { group: { kind: 'name' } },
   },
 ];
 

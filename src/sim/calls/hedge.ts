@@ -7,7 +7,7 @@ import type { Duration } from '../../kernel/time.js';
 import type { Variant } from '../../language/variants.js';
 import type { Hedge as HedgeData } from '../../model/policy.js';
 
-const max = { is: 'count', byDefault: '1', positive: true, max: 10_000 } as const;
+const max = { kind: 'count', default: '1', positive: true, max: 10_000 } as const;
 
 export const HEDGES: readonly Variant[] = [
   { name: 'none', about: 'No hedged requests.', example: 'none', arguments: {} },
@@ -16,7 +16,7 @@ export const HEDGES: readonly Variant[] = [
     about:
       'Sends a hedged request each time the given delay passes without a response, up to `max` times. With `onFailure=true`, as in gRPC, a retryable failure starts the next request immediately and any other failure ends the call.',
     example: 'after(20ms)',
-    arguments: { delay: { is: 'duration' }, max, onFailure: { is: 'flag', byDefault: 'false' } },
+    arguments: { delay: { kind: 'duration' }, max, onFailure: { kind: 'flag', default: 'false' } },
   },
   {
     name: 'percentile',
@@ -24,8 +24,8 @@ export const HEDGES: readonly Variant[] = [
       'Sends a hedged request when a call has taken longer than the given percentile of recent latencies. For example, 95% hedges one operation in twenty. `last` is the number of latencies kept, each measured from the first request. Hedging starts when there are enough responses to estimate the percentile: 100 for 95%, 500 for 99%, or `last` if that is smaller.',
     example: 'percentile(95%, last=1000)',
     arguments: {
-      quantile: { is: 'ratio', positive: true },
-      last: { is: 'count', byDefault: '1000', positive: true },
+      quantile: { kind: 'ratio', positive: true },
+      last: { kind: 'count', default: '1000', positive: true },
       max,
     },
   },

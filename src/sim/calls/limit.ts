@@ -14,10 +14,10 @@ export const FIXED_LIMITS: readonly Variant[] = [
       'A pool that allows the given number of concurrent calls. Further calls wait in a queue, which is limited by `queueLimit` and `queueTimeout`. A call that exceeds either limit fails without being sent. A free slot goes to the oldest call with `order=fifo`, to the newest with `lifo`, and to any with `random`.',
     example: 'pool(20, queueLimit=100, queueTimeout=1s)',
     arguments: {
-      size: { is: 'count', positive: true },
-      queueLimit: { is: 'count', byDefault: 'unlimited', unlimited: true },
-      queueTimeout: { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true },
-      order: { is: 'name', options: ['fifo', 'lifo', 'random'], byDefault: 'fifo' },
+      size: { kind: 'count', positive: true },
+      queueLimit: { kind: 'count', default: 'unlimited', unlimited: true },
+      queueTimeout: { kind: 'duration', default: 'unlimited', unlimited: true, positive: true },
+      order: { kind: 'choice', options: ['fifo', 'lifo', 'random'], default: 'fifo' },
     },
     check: ({ queueLimit, queueTimeout }: { readonly queueLimit: number; readonly queueTimeout: number }) =>
       queueLimit === 0 && queueTimeout < Infinity

@@ -13,8 +13,8 @@ import type { Cause, Prefer } from '../../model/policy.js';
 import { type BalancePort, type Balancer, positionOf } from './balance.js';
 
 const ARGUMENTS: Variant['arguments'] = {
-  pending: { is: 'count', byDefault: 'unlimited', positive: true, unlimited: true },
-  pause: { is: 'duration', byDefault: '5s' },
+  pending: { kind: 'count', default: 'unlimited', positive: true, unlimited: true },
+  pause: { kind: 'duration', default: '5s' },
 };
 
 export const PREFERS: readonly Variant[] = [

@@ -17,8 +17,8 @@ export const PACES: readonly Variant[] = [
       'Limits the rate of attempts once a server has throttled one. The limit is first set to `keep` times the measured rate, and grows along a cubic curve that levels off near the previous rate. Attempts above the limit wait.',
     example: 'cubic(70%)',
     arguments: {
-      keep: { is: 'ratio', byDefault: '70%', positive: true },
-      growth: { is: 'number', byDefault: '0.4' },
+      keep: { kind: 'ratio', default: '70%', positive: true },
+      growth: { kind: 'number', default: '0.4' },
     },
   },
   {
@@ -27,8 +27,8 @@ export const PACES: readonly Variant[] = [
       'Client-side throttling as in Google’s SRE book. An attempt is rejected locally with probability (requests − k × accepts) / (requests + 1), counted over `window`. Successful responses and permanent errors both count as accepts.',
     example: 'throttle(2, window=2min)',
     arguments: {
-      k: { is: 'number', byDefault: '2' },
-      window: { is: 'duration', byDefault: '2min', positive: true },
+      k: { kind: 'number', default: '2' },
+      window: { kind: 'duration', default: '2min', positive: true },
     },
   },
 ];

@@ -4,14 +4,14 @@
  * The same properties apply to clients and under `calls:` of a node group.
  */
 
-import type * as z from 'zod';
 import { isSameJson, type Json } from '../../kernel/json.js';
 import { rounderAbove } from '../../kernel/samples.js';
 import type { Duration } from '../../kernel/time.js';
 import { andThen } from '../../language/arguments.js';
 import { ok } from '../../language/expression.js';
-import { field } from '../../language/field.js';
-import { durationNotation } from '../../language/quantity-format.js';
+import { printValue } from '../../language/print-settings.js';
+import type { Read } from '../../language/problem.js';
+import type { Setting } from '../../language/setting.js';
 import {
   defaultingTo,
   durationsIn,
@@ -26,6 +26,7 @@ import { BALANCES } from './balance.js';
 import { BREAKERS } from './breaker.js';
 import { BUDGETS } from './budget.js';
 import { CONNECTIONS } from './connection.js';
+import { POLICY_DEFAULTS, TIMEOUT_MIN } from './defaults.js';
 import { EJECTS } from './eject.js';
 import { FALLBACKS } from './fallback.js';
 import { HEDGES } from './hedge.js';
@@ -37,9 +38,8 @@ import { PUSHBACKS } from './pushback.js';
 import { RESOLVES } from './resolve.js';
 import { RETRY_RULES } from './retry-rule.js';
 
-interface PolicyKeyword<T> {
-  readonly field: z.ZodType<T>;
-  readonly print: (value: T) => Json;
+interface PolicyKeyword<T> extends Setting {
+  readonly print?: (value: T) => Json;
   /** Returns the durations that a value of this property contains. */
   readonly times?: (value: T) => readonly Duration[];
   /** Proposes simpler values, the simplest first. Proposals that are not simpler are filtered out later. */
@@ -54,12 +54,11 @@ const variantProperty = <T extends { readonly kind: string }>(
   what: string,
   doc: string,
 ): PolicyKeyword<T> => ({
-  field: field({
-    is: (text: string) => readVariant<T>(text, variants, what),
-    expected: `${what} such as ${variants.map(({ example }) => example).join(', ')}`,
-    examples: variants.map(({ example }) => example),
-    about: doc,
-  }),
+  kind: (text: string) => readVariant<T>(text, variants, what),
+  expected: `${what} such as ${variants.map(({ example }) => example).join(', ')}`,
+  examples: variants.map(({ example }) => example),
+  doc,
+  compiles: true,
   print: (value) => printVariant(value, variants),
   times: (value) => durationsIn(value, variants),
   shrink: (value) => plainerVariants(value, variants),
@@ -68,79 +67,61 @@ const variantProperty = <T extends { readonly kind: string }>(
 
 /** Defines the `retry` property. Rules without arguments are stored as plain strings. */
 const retryRule = (variants: readonly Variant[]): PolicyKeyword<RetryRule> => ({
-  field: field({
-    is: (text: string) =>
-      andThen(
-        readVariant<RetryOn | { kind: Extract<RetryRule, string> }>(text, variants, 'a retry rule'),
-        (rule) => ok(rule.kind === 'on' ? rule : rule.kind),
-      ),
-    expected: 'any, safe, failed or on(…)',
-    examples: variants.map(({ example }) => example),
-    about: 'Which failures are retried.',
-  }),
+  kind: (text: string) =>
+    andThen(
+      readVariant<RetryOn | { kind: Extract<RetryRule, string> }>(text, variants, 'a retry rule'),
+      (rule) => ok(rule.kind === 'on' ? rule : rule.kind),
+    ),
+  expected: 'any, safe, failed or on(…)',
+  examples: variants.map(({ example }) => example),
+  doc: 'Which failures are retried.',
+  compiles: true,
   print: (rule) => (typeof rule === 'string' ? rule : printVariant(rule, variants)),
   shrink: (rule) => (typeof rule === 'string' ? [] : plainerVariants(rule, variants)),
   adapted: (adapt) => retryRule(variants.map(adapt)),
 });
 
-const same = <T extends Json>(value: T): Json => value;
-const time = (value: number): Json => (value === Infinity ? 'unlimited' : durationNotation(value));
 const itself = (value: Duration): readonly Duration[] => [value];
 /** Shrinks a timeout by rounding it up. Rounding down would cause more timeouts and make the run harder to read. */
 const rounder = (value: Duration): readonly Duration[] => (value === Infinity ? [] : rounderAbove(value));
-const amount = (value: number): Json => (value === Infinity ? 'unlimited' : value);
 
 export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } = {
   like: {
-    field: field({
-      is: readLike,
-      expected: 'a library such as got@16',
-      examples: LIKES.map(({ example }) => example),
-      about:
-        'A real client library to imitate. Its measured defaults apply to all keys and arguments that this policy does not set.',
-    }),
-    print: same,
+    kind: readLike,
+    expected: 'a library such as got@16',
+    examples: LIKES.map(({ example }) => example),
+    doc: 'A real client library to imitate. Its measured defaults apply to all keys and arguments that this policy does not set.',
+    compiles: true,
   },
   timeout: {
-    field: field({
-      is: 'duration',
-      positive: true,
-      unlimited: true,
-      about:
-        'The timeout of one attempt, including redirects. The default is at least 10s. It is longer if the work of the callee, or a bound on its latency, needs more. For direct clients of a replicated store it is at least 1s, and in hunts it is 1s. If you set a `deadline` above 1s and leave `attempts` unset, the timeout defaults to the deadline.',
-    }),
-    print: time,
+    kind: 'duration',
+    positive: true,
+    unlimited: true,
+    doc: 'The timeout of one attempt, including redirects. The default is at least 10s. It is longer if the work of the callee, or a bound on its latency, needs more. For direct clients of a replicated store it is at least 1s, and in hunts it is 1s. If you set a `deadline` above 1s and leave `attempts` unset, the timeout defaults to the deadline.',
+    compiles: true,
     times: itself,
     shrink: rounder,
   },
   deadline: {
-    field: field({
-      is: 'duration',
-      positive: true,
-      unlimited: true,
-      about: 'Time limit for the whole operation, including all attempts and pauses.',
-    }),
-    print: time,
+    kind: 'duration',
+    positive: true,
+    unlimited: true,
+    doc: 'Time limit for the whole operation, including all attempts and pauses.',
+    compiles: true,
     times: itself,
     shrink: rounder,
   },
   passDeadline: {
-    field: field({
-      is: 'flag',
-      about:
-        'Whether requests carry the time left until the deadline. Downstream services start no work after that time has passed. Time spent on the network is not deducted. The `timeout` is never propagated.',
-    }),
-    print: same,
+    kind: 'flag',
+    doc: 'Whether requests carry the time left until the deadline. Downstream services start no work after that time has passed. Time spent on the network is not deducted. The `timeout` is never propagated.',
+    compiles: true,
   },
   attempts: {
-    field: field({
-      is: 'count',
-      min: 1,
-      unlimited: true,
-      about:
-        'The maximum number of attempts, including the first. The first try counts, so two retries are `attempts: 3`.',
-    }),
-    print: amount,
+    kind: 'count',
+    min: 1,
+    unlimited: true,
+    doc: 'The maximum number of attempts, including the first. The first try counts, so two retries are `attempts: 3`.',
+    compiles: true,
     shrink: (value) => [2, 3, 5, 10].filter((fewer) => fewer < value),
   },
   retry: retryRule(RETRY_RULES),
@@ -162,13 +143,9 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
     'When to send a second request to another node before the first has responded.',
   ),
   cancel: {
-    field: field({
-      is: 'name',
-      options: ['never', 'on-answer', 'on-start'],
-      about:
-        'When redundant attempts are cancelled. `on-answer` cancels them when another attempt receives a response. `on-start` cancels them when a server starts work on another attempt, and sends no further hedged requests.',
-    }),
-    print: same,
+    kind: 'choice',
+    options: ['never', 'on-answer', 'on-start'],
+    doc: 'When redundant attempts are cancelled. `on-answer` cancels them when another attempt receives a response. `on-start` cancels them when a server starts work on another attempt, and sends no further hedged requests.',
   },
   breaker: variantProperty(
     BREAKERS,
@@ -221,27 +198,28 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
     'The substitute response when the call fails. The operation then counts as successful but degraded.',
   ),
   idempotencyKeys: {
-    field: field({
-      is: 'flag',
-      about:
-        'Whether all attempts of an operation carry the same idempotency key, so that a store applies the operation once. If false, the store treats every retry as a separate operation, including retries by a proxy.',
-    }),
-    print: same,
+    kind: 'flag',
+    doc: 'Whether all attempts of an operation carry the same idempotency key, so that a store applies the operation once. If false, the store treats every retry as a separate operation, including retries by a proxy.',
+    compiles: true,
   },
 };
 
 const KEYS = Object.keys(POLICY) as readonly (keyof Policy)[];
 
-type PolicyFields = { readonly [K in keyof Policy]: z.ZodOptional<z.ZodType<Policy[K]>> };
+type PolicyKeys = {
+  readonly [K in keyof Policy]: { readonly kind: (text: string) => Read<Policy[K]>; readonly optional: true };
+};
 
-/** The fields of a policy mapping, all optional, with their defaults. */
-export function policyFields(defaults: Policy): PolicyFields {
-  const field = <K extends keyof Policy>(key: K) => {
-    const { field: read, print } = POLICY[key];
-    return read.optional().meta({ ...read.meta(), ifLeftOut: print(defaults[key]) });
-  };
-  return Object.fromEntries(KEYS.map((key) => [key, field(key)])) as unknown as PolicyFields;
-}
+const keysFrom = (declare: (key: keyof Policy) => Setting): PolicyKeys =>
+  Object.fromEntries(KEYS.map((key) => [key, { ...declare(key), optional: true }])) as unknown as PolicyKeys;
+
+const USUAL: Policy = { ...POLICY_DEFAULTS, timeout: TIMEOUT_MIN };
+
+/** The keys of a policy mapping. All are optional, because the defaults depend on the callee. */
+export const POLICY_KEYS = keysFrom((key) => ({
+  ...POLICY[key],
+  implied: printValue(USUAL[key], POLICY[key]) as Json,
+}));
 
 /** Returns a policy property whose arguments default to those of the client library named by `like`. */
 const keywordLike = <K extends keyof Policy>(
@@ -251,11 +229,8 @@ const keywordLike = <K extends keyof Policy>(
   (program && POLICY[key].adapted?.((each) => defaultingTo(each, argumentsOf(program, key, each.name)))) ??
   POLICY[key];
 
-/** Returns the fields of a policy mapping whose `like` names this client library. */
-export const fieldsLike = (program: Program): PolicyFields =>
-  Object.fromEntries(
-    KEYS.map((key) => [key, keywordLike(key, program).field.optional()]),
-  ) as unknown as PolicyFields;
+/** Returns the keys of a policy mapping whose `like` names this client library. */
+export const keysLike = (program: Program): PolicyKeys => keysFrom((key) => keywordLike(key, program));
 
 /** Returns the properties that the policy sets to a non-default value. */
 export const changedIn = (policy: Partial<Policy>, defaults: Partial<Policy>): readonly (keyof Policy)[] =>
@@ -267,7 +242,8 @@ export function printPolicy(
   defaults: Partial<Policy> = {},
 ): Readonly<Record<string, Json>> {
   const program = programOf(policy.like);
-  const print = <K extends keyof Policy>(key: K): Json => keywordLike(key, program).print(policy[key]!);
+  const print = <K extends keyof Policy>(key: K): Json =>
+    printValue(policy[key], keywordLike(key, program)) as Json;
   return Object.fromEntries(
     changedIn(policy, { ...defaults, ...program?.policy }).map((key) => [key, print(key)]),
   );

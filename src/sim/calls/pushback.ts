@@ -3,7 +3,7 @@ import type { Duration } from '../../kernel/time.js';
 import type { Variant } from '../../language/variants.js';
 import type { Policy } from '../../model/policy.js';
 
-const limit = { is: 'duration', byDefault: 'unlimited', unlimited: true } as const;
+const limit = { kind: 'duration', default: 'unlimited', unlimited: true } as const;
 
 export const PUSHBACKS: readonly Variant[] = [
   {
@@ -20,7 +20,7 @@ export const PUSHBACKS: readonly Variant[] = [
     arguments: {
       cap: limit,
       giveUp: { ...limit, or: 'timeout' },
-      restart: { is: 'flag', byDefault: 'false' },
+      restart: { kind: 'flag', default: 'false' },
     },
   },
   {

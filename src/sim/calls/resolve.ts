@@ -26,10 +26,10 @@ export const RESOLVES: readonly Variant[] = [
       'Keeps an address for this interval, regardless of its TTL, and a failed look-up for the duration `negative`. While the name has no address, the old one is used for the duration `hold`. With `cached=false`, the caller asks the authoritative server directly.',
     example: 'every(30s, negative=10s)',
     arguments: {
-      interval: { is: 'duration' },
-      negative: { is: 'duration', byDefault: '1s' },
-      hold: { is: 'duration', byDefault: '0s', unlimited: true },
-      cached: { is: 'flag', byDefault: 'true' },
+      interval: { kind: 'duration' },
+      negative: { kind: 'duration', default: '1s' },
+      hold: { kind: 'duration', default: '0s', unlimited: true },
+      cached: { kind: 'flag', default: 'true' },
     },
   },
   {
@@ -37,7 +37,7 @@ export const RESOLVES: readonly Variant[] = [
     about:
       'Looks the name up only when a request needs a new connection, or after a connection has closed or failed, and at most once in the interval `min`. The policy `connection` determines when connections close. Without it, they cost nothing, and close after a refusal, a reset or a timeout. With it, the caller also learns only from such a look-up that a group has changed size, as with a headless service.',
     example: 'on-connect(min=30s)',
-    arguments: { min: { is: 'duration', byDefault: '0s' } },
+    arguments: { min: { kind: 'duration', default: '0s' } },
   },
 ];
 

@@ -33,11 +33,11 @@ export const RETRY_RULES: readonly Variant[] = [
       'Retries after the listed causes of failure. If `operations` is set, the list applies only to those operations, and `others` lists the causes for all other operations. The causes are error (HTTP 503), throttled (429), permanent (400), refused (the node is down), reset (the connection broke or the node crashed), timeout, and unsent (rejected by the breaker or the pool). `max` limits the total number of attempts, including hedged requests. With `failEarly=false`, a call whose backoff would pass the deadline fails at the deadline instead of immediately.',
     example: 'on([error, refused], operations=[get, put])',
     arguments: {
-      causes: { is: 'names', options: CAUSES },
-      operations: { is: 'names', or: 'all', byDefault: 'all' },
-      others: { is: 'names', options: CAUSES, byDefault: 'none' },
-      max: { is: 'count', byDefault: 'unlimited', unlimited: true, positive: true },
-      failEarly: { is: 'flag', byDefault: 'true' },
+      causes: { kind: 'names', options: CAUSES },
+      operations: { kind: 'names', or: 'all', default: 'all' },
+      others: { kind: 'names', options: CAUSES, default: 'none' },
+      max: { kind: 'count', default: 'unlimited', unlimited: true, positive: true },
+      failEarly: { kind: 'flag', default: 'true' },
     },
   },
 ];

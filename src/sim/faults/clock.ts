@@ -1,7 +1,6 @@
 /** Clock faults: a jump moves the wall clock permanently; a drift lasts as long as the fault. */
 import { type Choose, chance, spread, weighted } from '../../kernel/choose.js';
 import { type Duration, MILLISECOND } from '../../kernel/time.js';
-import { field } from '../../language/field.js';
 import { durationNotation, notation } from '../../language/quantity-format.js';
 import type { Selector } from '../../language/selectors/selector.js';
 import type { Action, FaultTiming } from './action.js';
@@ -15,18 +14,20 @@ export const clock = hitsNodes<ClockFault>({
   about: 'Clocks jump, or run too fast or too slowly.',
   example: 'clock: db/1, jump: -2s',
   hits: 'Nodes whose clocks are affected.',
-  fields: () => ({
-    jump: field({
-      is: 'duration',
+  fields: {
+    jump: {
+      kind: 'duration',
       signed: true,
-      about: 'Steps the wall clock by this amount. A negative value moves it backwards.',
-    }).optional(),
-    drift: field({
-      is: 'ratio',
+      optional: true,
+      doc: 'Steps the wall clock by this amount. A negative value moves it backwards.',
+    },
+    drift: {
+      kind: 'ratio',
       signed: true,
-      about: 'Changes the rate of the wall clock and the monotonic clock while the fault lasts.',
-    }).optional(),
-  }),
+      optional: true,
+      doc: 'Changes the rate of the wall clock and the monotonic clock while the fault lasts.',
+    },
+  },
   oneOf: ['jump', 'drift'],
   read: ({ jump = 0, drift = 0 }, nodes) => ({
     kind: 'clock',

@@ -2,7 +2,6 @@
 
 import type { Leftovers } from '../../analysis/run-record.js';
 import { oneOf } from '../../kernel/choose.js';
-import { field } from '../../language/field.js';
 import { crash as crashNode, start } from '../world/lifecycle.js';
 import { downMaxField, withinLimit } from './down-limit.js';
 import type { Target } from './generate/cluster.js';
@@ -23,19 +22,20 @@ export const crash = hitsNodes<Crash>({
     'The processes of nodes are killed, and restart when the fault ends. Requests in progress get a connection reset, and new requests are refused. For a silent loss, such as a power failure, use `outage`.',
   example: 'crash: random(db)',
   hits: 'Nodes whose process is killed, and restarts when the fault ends. Requests in progress get a connection reset, and new ones are refused.',
-  fields: () => ({
-    disk: field({
-      is: 'name',
+  fields: {
+    disk: {
+      kind: 'choice',
       options: ['lose', 'tear'],
-      about: 'What happens to unsynced writes. Defaults to the setting of the group’s disk.',
-    }).optional(),
+      optional: true,
+      doc: 'What happens to unsynced writes. Defaults to the setting of the group’s disk.',
+    },
     downMax: downMaxField,
-    graceful: field({
-      is: 'flag',
-      about:
-        'Stops the nodes gracefully, as SIGTERM does. They refuse new requests, and a leader first transfers its leadership. A node that has not exited after 10 s is killed. It applies to consensus/raft and coordination/locks.',
-    }).optional(),
-  }),
+    graceful: {
+      kind: 'flag',
+      optional: true,
+      doc: 'Stops the nodes gracefully, as SIGTERM does. They refuse new requests, and a leader first transfers its leadership. A node that has not exited after 10 s is killed. It applies to consensus/raft and coordination/locks.',
+    },
+  },
   read: ({ disk, downMax, graceful }, nodes) => ({
     kind: 'crash',
     nodes,

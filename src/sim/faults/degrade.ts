@@ -7,12 +7,11 @@ import { put } from '../../kernel/collect.js';
 import { drawFrom, hashOf, mix } from '../../kernel/hash.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Duration } from '../../kernel/time.js';
-import { field } from '../../language/field.js';
-import { LINK_KEYS, type Link, optionalLinkFields, printLink } from '../../language/links/link.js';
+import { LINK_KEYS, LINK_OVERRIDES, type Link, printLink } from '../../language/links/link.js';
 import { durationNotation, percentNotation } from '../../language/quantity-format.js';
-import { selector } from '../../language/selectors/field.js';
 import type { Partition as Shape } from '../../language/selectors/partition.js';
 import type { Selector } from '../../language/selectors/selector.js';
+import { selector } from '../../language/selectors/setting.js';
 import { compilePartialLink, type Override } from '../world/network.js';
 import { resolve } from '../world/selector.js';
 import type { World } from '../world/world.js';
@@ -62,31 +61,36 @@ const ofNodes = hitsNodes<Degrade>({
   example: 'degrade: db/1, loss: 10%',
   hits: 'Nodes whose links are degraded.',
   hitsClients: true,
-  fields: (outside) => ({
-    to: selector('The nodes at the other end of these links. Defaults to all other nodes.').optional(),
-    message: field({
-      is: 'text',
+  fields: {
+    to: {
+      ...selector('The nodes at the other end of these links. Defaults to all other nodes.'),
+      optional: true,
+    },
+    message: {
+      kind: 'text',
       expected: 'the name of an operation or a message',
-      about:
-        'Affects only these messages: an operation, `reply`, or a message kind of the model. By default all messages are affected.',
-    }).optional(),
-    ...optionalLinkFields(outside),
-    flapping: field({
-      is: 'duration',
+      optional: true,
+      doc: 'Affects only these messages: an operation, `reply`, or a message kind of the model. By default all messages are affected.',
+    },
+    ...LINK_OVERRIDES,
+    flapping: {
+      kind: 'duration',
       positive: true,
-      about:
-        'Divides time into periods of this length, and degrades each direction of each link in a random share of them.',
-    }).optional(),
-    share: field({
-      is: 'ratio',
+      optional: true,
+      doc: 'Divides time into periods of this length, and degrades each direction of each link in a random share of them.',
+    },
+    share: {
+      kind: 'ratio',
       max: 1,
-      about: 'With `flapping`, the share of the periods in which a link is degraded. The default is 50%.',
-    }).optional(),
-    perKind: field({
-      is: 'flag',
-      about: 'With `flapping`, whether each kind of message has its own periods.',
-    }).optional(),
-  }),
+      optional: true,
+      doc: 'With `flapping`, the share of the periods in which a link is degraded. The default is 50%.',
+    },
+    perKind: {
+      kind: 'flag',
+      optional: true,
+      doc: 'With `flapping`, whether each kind of message has its own periods.',
+    },
+  },
   oneOf: LINK_KEYS,
   read: ({ to, message, flapping, share = 0.5, perKind = false, ...values }, nodes) => ({
     kind: 'degrade',

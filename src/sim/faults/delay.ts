@@ -1,7 +1,7 @@
 /** Delay: nodes handle messages, timers and job completions late and one at a time. */
 import { sumOf } from '../../kernel/collect.js';
-import { distribution } from '../../language/distributions/field.js';
 import { type Distribution, printDistribution } from '../../language/distributions/index.js';
+import { distribution } from '../../language/distributions/setting.js';
 import { compileDraw } from '../world/draw.js';
 import { delay as delayNode, endDelay } from '../world/lifecycle.js';
 import { generateDelay } from './generate/links.js';
@@ -20,9 +20,9 @@ export const delay = hitsNodes<Delay>({
     'Nodes handle each message, timer and job completion after a delay, one at a time, which adds latency.',
   example: 'delay: db/1, by: 20ms',
   hits: 'Nodes that handle each message, timer and job completion after a delay.',
-  fields: (outside) => ({
-    by: distribution('duration', 'The delay for each message, timer and job completion.', outside),
-  }),
+  fields: {
+    by: distribution('duration', 'The delay for each message, timer and job completion.'),
+  },
   read: ({ by }, nodes) => (by === undefined ? undefined : { kind: 'delay', nodes, by: by as Distribution }),
   print: ({ by }) => ({ by: printDistribution(by) }),
   canHit: (node) => node.delay === undefined,

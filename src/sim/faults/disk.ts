@@ -2,9 +2,8 @@
 
 import { weighted } from '../../kernel/choose.js';
 import { sumOf } from '../../kernel/collect.js';
-import { distribution } from '../../language/distributions/field.js';
 import { type Distribution, printDistribution } from '../../language/distributions/index.js';
-import { field } from '../../language/field.js';
+import { distribution } from '../../language/distributions/setting.js';
 import { notation } from '../../language/quantity-format.js';
 import type { DiskCondition } from '../world/disk.js';
 import { compileDraw } from '../world/draw.js';
@@ -29,14 +28,15 @@ export const disk = hitsNodes<DiskFault>({
   about: 'Disks become slow, full or corrupt.',
   example: 'disk: db/1, sync: 200ms',
   hits: 'Nodes whose disks are affected.',
-  fields: (outside) => ({
-    sync: distribution('duration', 'How long each sync takes.', outside).optional(),
-    full: field({ is: 'flag', about: 'Whether the disk is full, so that syncs never complete.' }).optional(),
-    corrupt: field({
-      is: 'ratio',
-      about: 'The percentage of stored records that are lost at the next restart.',
-    }).optional(),
-  }),
+  fields: {
+    sync: { ...distribution('duration', 'How long each sync takes.'), optional: true },
+    full: { kind: 'flag', optional: true, doc: 'Whether the disk is full, so that syncs never complete.' },
+    corrupt: {
+      kind: 'ratio',
+      optional: true,
+      doc: 'The percentage of stored records that are lost at the next restart.',
+    },
+  },
   oneOf: ['sync', 'full', 'corrupt'],
   read: ({ sync, full = false, corrupt = 0 }, nodes) => ({
     kind: 'disk',

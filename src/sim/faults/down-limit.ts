@@ -1,14 +1,14 @@
 /** Limits how many nodes of a group a crash may leave down or recovering, for protocols that assume such a limit. */
-import { field } from '../../language/field.js';
+import type { Setting } from '../../language/setting.js';
 import type { Node } from '../world/node.js';
 import type { World } from '../world/world.js';
 
-export const downMaxField = field({
-  is: 'count',
+export const downMaxField: Setting = {
+  kind: 'count',
   min: 1,
-  about:
-    'The most nodes of a group that may be down or recovering at once. The fault spares nodes to stay within this limit, and waits if no node can be hit. Hunts set it if the model assumes a limit.',
-}).optional();
+  optional: true,
+  doc: 'The most nodes of a group that may be down or recovering at once. The fault spares nodes to stay within this limit, and waits if no node can be hit. Hunts set it if the model assumes a limit.',
+};
 
 /** Whether the node is down, or its model says that it is still recovering. */
 export function isDown(world: World, node: Node): boolean {

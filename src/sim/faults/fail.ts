@@ -1,7 +1,6 @@
 /** Failing requests: nodes respond to a share of their requests with an error. */
 import { sumOf } from '../../kernel/collect.js';
 import type { Duration } from '../../kernel/time.js';
-import { byDefault, field } from '../../language/field.js';
 import { notation } from '../../language/quantity-format.js';
 import { failRequests, stopFailing } from '../world/lifecycle.js';
 import { generateShare } from './generate/links.js';
@@ -30,26 +29,20 @@ export const fail = hitsNodes<Fail>({
   about: 'Nodes reject a share of the requests that they receive, without executing them.',
   example: 'fail: payments, share: 20%',
   hits: 'Nodes that reject requests without executing them. Each attempt is rejected independently at random. Hunts generate this fault only if `kinds` lists it.',
-  fields: () => ({
-    share: byDefault(
-      field({ is: 'ratio', positive: true, about: 'Share of the requests that fail.' }),
-      '100%',
-    ),
-    as: byDefault(
-      field({
-        is: 'name',
-        options: Object.keys(ERRORS),
-        about:
-          'The error that callers see: `error` is like HTTP 503, `throttled` like 429 and `permanent` like 400. With `reset`, the connection breaks but the node executes the request.',
-      }),
-      'error',
-    ),
-    retryAfter: field({
-      is: 'duration',
-      about:
-        'The retry delay that the error response requests from callers, like the HTTP header Retry-After.',
-    }).optional(),
-  }),
+  fields: {
+    share: { kind: 'ratio', positive: true, default: '100%', doc: 'Share of the requests that fail.' },
+    as: {
+      kind: 'choice',
+      options: Object.keys(ERRORS),
+      default: 'error',
+      doc: 'The error that callers see: `error` is like HTTP 503, `throttled` like 429 and `permanent` like 400. With `reset`, the connection breaks but the node executes the request.',
+    },
+    retryAfter: {
+      kind: 'duration',
+      optional: true,
+      doc: 'The retry delay that the error response requests from callers, like the HTTP header Retry-After.',
+    },
+  },
   read: ({ share, as, retryAfter }, nodes) =>
     share === undefined
       ? undefined

@@ -4,10 +4,10 @@ import type { Choose } from '../../kernel/choose.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
 import type { Keyword } from '../../language/keyword.js';
-import type { Outside } from '../../language/outside.js';
 import type { QuantityProblem } from '../../language/quantity.js';
-import type { Fields, Values } from '../../language/section.js';
+import type { Values } from '../../language/read-settings.js';
 import { printSelector, type Selector } from '../../language/selectors/selector.js';
+import type { Settings } from '../../language/setting.js';
 import type { Groups } from '../declared-groups.js';
 import type { World } from '../world/world.js';
 import type { Action, Active } from './action.js';
@@ -21,12 +21,12 @@ export type Printed = Readonly<Record<string, Json | undefined>>;
 export interface FaultKeyword<A extends Action> extends Keyword {
   /** The key that names this kind of fault in a scenario file. The key's value selects the affected nodes. */
   readonly name: A['kind'];
-  /** Returns the fields that are specific to this kind of fault, starting with the key that names it. */
-  fields(outside: Outside): Fields;
+  /** The keys that are specific to this kind of fault, starting with the key that names it. */
+  readonly fields: Settings;
   /** At least one of these properties must be given. */
   readonly oneOf?: readonly string[];
   /** Builds the action; `undefined` if a required value is invalid, which has already been reported. */
-  read(values: Values<Fields>): A | undefined;
+  read(values: Values<Settings>): A | undefined;
   /** Returns the fault's keys and values as they appear in a scenario file. */
   print(action: A): Printed;
   /** All selectors in the action. */

@@ -2,10 +2,10 @@
 
 import { filtered, mapped } from '../../kernel/collect.js';
 import type { Stream } from '../../kernel/random.js';
-import type { Outside } from '../../language/outside.js';
-import type { Fields, Values } from '../../language/section.js';
-import { selector } from '../../language/selectors/field.js';
+import type { Values } from '../../language/read-settings.js';
 import type { Selector } from '../../language/selectors/selector.js';
+import { selector } from '../../language/selectors/setting.js';
+import type { Settings } from '../../language/setting.js';
 import type { FaultEffect } from '../../model/extensions.js';
 import type { Node } from '../world/node.js';
 import { resolve } from '../world/selector.js';
@@ -26,8 +26,8 @@ interface Own<A extends OnNodes> extends Omit<FaultKeyword<A>, Shared> {
   /** Description of the key that names the fault, shown in editors. */
   readonly hits: string;
   /** The fault's other properties. */
-  fields?(outside: Outside): Fields;
-  read?(values: Values<Fields>, nodes: Selector): A | undefined;
+  readonly fields?: Settings;
+  read?(values: Values<Settings>, nodes: Selector): A | undefined;
   print?(action: A): Printed;
   /** Whether the fault would affect this node now. */
   canHit(node: Node): boolean;
@@ -46,7 +46,7 @@ interface Own<A extends OnNodes> extends Omit<FaultKeyword<A>, Shared> {
 
 export const hitsNodes = <A extends OnNodes>(own: Own<A>): FaultKeyword<A> => ({
   ...own,
-  fields: (outside) => ({ [own.name]: selector(own.hits), ...own.fields?.(outside) }),
+  fields: { [own.name]: selector(own.hits), ...own.fields },
   read(values) {
     const nodes = values[own.name] as Selector | undefined;
     if (nodes === undefined) return undefined;

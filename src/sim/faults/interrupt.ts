@@ -7,12 +7,11 @@ import type { Isolation } from '../../analysis/run-record.js';
 import { chance, oneOf, spread, weighted } from '../../kernel/choose.js';
 import type { Stream } from '../../kernel/random.js';
 import { type Duration, type Instant, MILLISECOND } from '../../kernel/time.js';
-import { distribution } from '../../language/distributions/field.js';
 import { type Distribution, printDistribution } from '../../language/distributions/index.js';
-import { field } from '../../language/field.js';
+import { distribution } from '../../language/distributions/setting.js';
 import { durationNotation } from '../../language/quantity-format.js';
-import { selector } from '../../language/selectors/field.js';
 import type { Selector } from '../../language/selectors/selector.js';
+import { selector } from '../../language/selectors/setting.js';
 import { didYouMean, oneOf as listOf } from '../../language/suggest.js';
 import type { Message, NodeId } from '../../model/message.js';
 import { compileDraw } from '../world/draw.js';
@@ -77,43 +76,51 @@ const ofNodes = hitsNodes<Interrupt>({
     'A node crashes, pauses or is isolated right after it has sent a given message or taken a given role.',
   example: 'interrupt: db, becomes: leader(db), with: crash, lasting: 1s',
   hits: 'The nodes to watch while the fault lasts. Only the first node that triggers the fault is hit, and only once.',
-  fields: (outside) => ({
-    sends: field({
-      is: 'text',
+  fields: {
+    sends: {
+      kind: 'text',
       expected: 'the name of an operation or a message',
-      about:
-        'Triggers the fault when a node sends this message: an operation, `reply`, or a message kind of the model.',
-    }).optional(),
-    becomes: selector(
-      'Triggers the fault when a node sends its first message after it has begun to match this selector.',
-    ).optional(),
-    unsynced: field({
-      is: 'flag',
-      about: 'Whether a message triggers the fault only if the disk of its sender has unsynced writes.',
-    }).optional(),
-    with: field({ is: 'name', options: EFFECTS, about: 'What happens to the node.' }),
-    lasting: field({
-      is: 'duration',
+      optional: true,
+      doc: 'Triggers the fault when a node sends this message: an operation, `reply`, or a message kind of the model.',
+    },
+    becomes: {
+      ...selector(
+        'Triggers the fault when a node sends its first message after it has begun to match this selector.',
+      ),
+      optional: true,
+    },
+    unsynced: {
+      kind: 'flag',
+      optional: true,
+      doc: 'Whether a message triggers the fault only if the disk of its sender has unsynced writes.',
+    },
+    with: { kind: 'choice', options: EFFECTS, doc: 'What happens to the node.' },
+    lasting: {
+      kind: 'duration',
       positive: true,
-      about:
-        'How long the node stays down, paused or isolated. The node recovers earlier if the fault ends first.',
-    }),
-    holding: distribution(
-      'duration',
-      'Holds back the triggering message and the other messages of the same step. They are sent this long after the trigger. If the node crashed, the time counts from its recovery instead. Each receiver has its own random time.',
-      outside,
-    ).optional(),
-    reaching: field({
-      is: 'count',
+      doc: 'How long the node stays down, paused or isolated. The node recovers earlier if the fault ends first.',
+    },
+    holding: {
+      ...distribution(
+        'duration',
+        'Holds back the triggering message and the other messages of the same step. They are sent this long after the trigger. If the node crashed, the time counts from its recovery instead. Each receiver has its own random time.',
+      ),
+      optional: true,
+    },
+    reaching: {
+      kind: 'count',
       min: 0,
-      about:
-        'The number of random receivers that get the messages of that step. For the others they are lost, as if the node had failed while sending.',
-    }).optional(),
-    apart: selector(
-      'Nodes that are cut off from the watched nodes until the trigger, so that they miss what led to it. From then until the fault ends, the other watched nodes are cut off instead, except the node that was hit. The returning nodes thus depend on what that node still knows. Callers in other groups reach both sides.',
-    ).optional(),
+      optional: true,
+      doc: 'The number of random receivers that get the messages of that step. For the others they are lost, as if the node had failed while sending.',
+    },
+    apart: {
+      ...selector(
+        'Nodes that are cut off from the watched nodes until the trigger, so that they miss what led to it. From then until the fault ends, the other watched nodes are cut off instead, except the node that was hit. The returning nodes thus depend on what that node still knows. Callers in other groups reach both sides.',
+      ),
+      optional: true,
+    },
     downMax: downMaxField,
-  }),
+  },
   oneOf: ['sends', 'becomes'],
   read: (
     { sends, becomes, unsynced = false, with: effect, lasting, holding, reaching, apart, downMax },

@@ -1,7 +1,8 @@
 /** Faults that delay (`hold-next`) or drop (`drop-next`) a single message, to script an order of events. */
-import { field } from '../../language/field.js';
-import { selector } from '../../language/selectors/field.js';
+
 import type { Selector } from '../../language/selectors/selector.js';
+import { selector } from '../../language/selectors/setting.js';
+import type { Setting, Settings } from '../../language/setting.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import type { Rule } from '../world/network.js';
 import { resolve } from '../world/selector.js';
@@ -22,20 +23,21 @@ export interface NextMessage<K extends string> extends OnNodes {
   readonly copy?: true;
 }
 
-const fields = {
-  from: selector('The senders to match. By default any sender matches.').optional(),
-  message: field({
-    is: 'text',
+const fields: Settings = {
+  from: { ...selector('The senders to match. By default any sender matches.'), optional: true },
+  message: {
+    kind: 'text',
     expected: 'the name of an operation or a message',
-    about:
-      'The message to match: an operation such as `write`, `reply` for the response to a call, or a message kind of the model. By default any message matches.',
-  }).optional(),
-  skip: field({ is: 'count', min: 1, about: 'The number of matching messages that pass first.' }).optional(),
+    optional: true,
+    doc: 'The message to match: an operation such as `write`, `reply` for the response to a call, or a message kind of the model. By default any message matches.',
+  },
+  skip: { kind: 'count', min: 1, optional: true, doc: 'The number of matching messages that pass first.' },
 };
-const copy = field({
-  is: 'flag',
-  about: 'Delivers the message as usual, and holds back a duplicate of it.',
-}).optional();
+const copy: Setting = {
+  kind: 'flag',
+  optional: true,
+  doc: 'Delivers the message as usual, and holds back a duplicate of it.',
+};
 
 function whyIdle(seen: ReadonlySet<string>, wanted = ''): string {
   if (seen.size === 0) return 'no message was sent to its nodes while it was active';
@@ -50,7 +52,7 @@ const ofReceivers = <K extends string>(name: K, action: 'drop' | 'hold', about: 
     example: `${name}: db/1, message: write`,
     hits: 'The receiving nodes. Only the first matching message to any of them is affected. Hunts generate this fault only if `kinds` lists it.',
     hitsClients: true,
-    fields: () => (action === 'hold' ? { ...fields, copy } : fields),
+    fields: action === 'hold' ? { ...fields, copy } : fields,
     read: ({ from, message, skip, copy }, nodes) => ({
       kind: name,
       nodes,

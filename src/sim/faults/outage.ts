@@ -18,7 +18,7 @@ export const outage = hitsNodes<Outage>({
     'Nodes crash and are unreachable, as when a machine, a zone or a region loses power. Unlike after `crash`, their callers get no response at all. The nodes restart when the fault ends.',
   example: 'outage: zone(us-a)',
   hits: 'Nodes that crash and are unreachable, as in a power failure, and restart when the fault ends. Callers must time out.',
-  fields: () => ({ downMax: downMaxField }),
+  fields: { downMax: downMaxField },
   read: ({ downMax }, nodes) => ({ kind: 'outage', nodes, ...(typeof downMax === 'number' && { downMax }) }),
   print: ({ downMax }) => ({ downMax }),
   canHit: hasModel,

@@ -1,5 +1,4 @@
 /** Partitions: messages between nodes are lost (`partition`), or held back until the fault ends (`hold`). */
-import { field } from '../../language/field.js';
 import {
   PARTITIONS,
   parsePartition,
@@ -38,14 +37,14 @@ interface Own<A extends Cut> extends Omit<FaultKeyword<A>, Shared> {
 const cuts = <A extends Cut>(own: Own<A>): FaultKeyword<A> => ({
   ...own,
   hitsClients: true,
-  fields: () => ({
-    [own.name]: field({
-      is: parsePartition,
+  fields: {
+    [own.name]: {
+      kind: parsePartition,
       expected: `a shape of partition: ${PARTITIONS.map(({ name }) => name).join(', ')}`,
       examples: PARTITIONS.map(({ example }) => example),
-      about: own.cuts,
-    }),
-  }),
+      doc: own.cuts,
+    },
+  },
   read(values) {
     const shape = values[own.name] as Shape | undefined;
     return shape && ({ kind: own.name, shape } as A);

@@ -2,13 +2,13 @@
 
 import { SECOND } from '../../kernel/time.js';
 import type { Node } from '../../language/document.js';
-import { field } from '../../language/field.js';
 import { withKeyword } from '../../language/keyword.js';
-import type { Outside } from '../../language/outside.js';
 import { durationNotation } from '../../language/quantity-format.js';
+import { readSettings, type Section } from '../../language/read-settings.js';
 import type { ParseContext } from '../../language/section.js';
-import { type Fields, itemsOf, join, readFields, received, type Section } from '../../language/section.js';
+import { itemsOf, join, received } from '../../language/section.js';
 import type { Selector } from '../../language/selectors/selector.js';
+import type { Setting, Settings } from '../../language/setting.js';
 import { nearest, oneOf } from '../../language/suggest.js';
 import { checkSelector, type Groups } from '../declared-groups.js';
 import { printNodes } from './fault.js';
@@ -23,7 +23,7 @@ import {
   occurrencesOf,
 } from './index.js';
 import type { RecurringFault } from './recurring.js';
-import { rateFields } from './recurring.js';
+import { RATES } from './recurring.js';
 
 const EXAMPLE = '- { at: 10s, for: 10s, partition: halves(db) }';
 
@@ -41,8 +41,7 @@ export function readFaults(
     const path = join('faults', index);
     const keyword = keywordIn(context, item, path, keywords);
     if (keyword === undefined) continue;
-    const fields = { ...keyword.fields(context), ...timeFields(keyword, context) };
-    const section: Section<Fields> = readFields(context, item, path, fields, item.offset);
+    const section = readSettings(context, item, path, keysOfFault(keyword), item.offset);
     const read: Reading = { context, section, groups, path, item };
     if (
       section.node('mttr') !== undefined ||
@@ -117,40 +116,42 @@ const isFromStart = (item: Node): boolean =>
   item.kind !== 'list' &&
   item.entries.some(({ key, value }) => key === 'at' && value.kind === 'scalar' && value.text === '0s');
 
-const at = field({
-  is: 'duration',
-  about:
-    'When the fault begins. If there is only one fault, the default is a time after the warm-up. Before a PASS, other times are tried too, unless the fault is pinned.',
-}).optional();
-const pinned = field({
-  is: 'flag',
-  about: 'With true, the fault is tried only at the time in `at`.',
-}).optional();
-const duration = field({
-  is: 'duration',
+const at: Setting = {
+  kind: 'duration',
+  optional: true,
+  doc: 'When the fault begins. If there is only one fault, the default is a time after the warm-up. Before a PASS, other times are tried too, unless the fault is pinned.',
+};
+const pinned: Setting = {
+  kind: 'flag',
+  optional: true,
+  doc: 'With true, the fault is tried only at the time in `at`.',
+};
+const duration: Setting = {
+  kind: 'duration',
   positive: true,
-  about: 'How long the fault lasts. By default it lasts until the end of the run.',
-}).optional();
-const every = field({
-  is: 'time',
+  optional: true,
+  doc: 'How long the fault lasts. By default it lasts until the end of the run.',
+};
+const every: Setting = {
+  kind: 'time',
   positive: true,
-  about:
-    'The interval at which the fault repeats, up to `until` or the end of the run. For rare faults and their cost per month or year, use `mtbf`.',
-}).optional();
-const until = field({ is: 'duration', about: 'When the fault stops repeating.' }).optional();
+  optional: true,
+  doc: 'The interval at which the fault repeats, up to `until` or the end of the run. For rare faults and their cost per month or year, use `mtbf`.',
+};
+const until: Setting = { kind: 'duration', optional: true, doc: 'When the fault stops repeating.' };
 
 const lasting = { at, for: duration, every, until, pinned };
 const instant = { at, every, until, pinned };
 
-/** The fields that say when a fault happens. Instant faults have neither `for` nor `mttr`. */
-export function timeFields(keyword: AnyFault, outside: Outside): Fields {
-  const { mtbf, mttr } = rateFields(outside.readFile, outside.keywords);
-  return keyword.instant ? { ...instant, mtbf } : { ...lasting, mtbf, mttr };
-}
+/** The keys of an entry: those of its kind, and those that say when it happens. Instant faults have neither `for` nor `mttr`. */
+export const keysOfFault = ({ fields, instant: isInstant }: AnyFault): Settings => ({
+  ...fields,
+  ...(isInstant ? { ...instant, mtbf: RATES.mtbf } : { ...lasting, ...RATES }),
+});
 
 interface Reading {
   readonly context: ParseContext;
-  readonly section: Section<Fields>;
+  readonly section: Section<Settings>;
   readonly groups: Groups;
   readonly path: string;
   readonly item: Node;

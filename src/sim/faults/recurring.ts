@@ -1,6 +1,5 @@
 /** Faults that recur at random. They have rates instead of times, and are never part of a run's own plan. */
 
-import { cached } from '../../kernel/cached.js';
 import {
   type Distribution,
   mean,
@@ -8,9 +7,8 @@ import {
   printDistribution,
 } from '../../language/distributions/index.js';
 import { fail, ok } from '../../language/expression.js';
-import { field } from '../../language/field.js';
-import type { Outside } from '../../language/outside.js';
 import { andThen } from '../../language/problem.js';
+import type { Setting } from '../../language/setting.js';
 import type { FaultAction } from './index.js';
 
 export interface RecurringFault {
@@ -21,35 +19,32 @@ export interface RecurringFault {
   readonly mttr: Distribution;
 }
 
-const timeField = (outside: Outside, about: string, examples: readonly string[]) =>
-  field({
-    is: (text: string) =>
-      andThen<Distribution, Distribution>(parseDistribution(text, { ...outside, of: 'time' }), (read) =>
-        mean(read) > 0 && mean(read) < Infinity
-          ? ok(
-              read.kind !== 'constant' || text.includes('(')
-                ? read
-                : { kind: 'exponential', mean: mean(read) },
-            )
-          : fail({ offset: 0 }, 'a time with a finite mean above 0', text),
-      ),
-    expected: 'a mean time or a distribution',
-    examples,
-    about: `${about} A plain time is the mean of an exponential distribution.`,
-  }).optional();
+const meanTime = (about: string, examples: readonly string[]): Setting => ({
+  kind: (text, outside) =>
+    andThen<Distribution, Distribution>(parseDistribution(text, { ...outside, of: 'time' }), (read) =>
+      mean(read) > 0 && mean(read) < Infinity
+        ? ok(
+            read.kind !== 'constant' || text.includes('(') ? read : { kind: 'exponential', mean: mean(read) },
+          )
+        : fail({ offset: 0 }, 'a time with a finite mean above 0', text),
+    ),
+  expected: 'a mean time or a distribution',
+  examples,
+  optional: true,
+  doc: `${about} A plain time is the mean of an exponential distribution.`,
+});
 
-export const rateFields = cached((readFile: Outside['readFile'], keywords: Outside['keywords']) => ({
-  mtbf: timeField(
-    { readFile, keywords },
+export const RATES = {
+  mtbf: meanTime(
     'Makes the fault recur at random: the operating time between failures. Each node of a group and each item of a list fails on its own; a zone fails as a whole. `duration` is then the period of the SLO.',
     ['30d', '1y'],
   ),
-  mttr: timeField({ readFile, keywords }, 'With `mtbf`, the time until the failure is repaired.', [
+  mttr: meanTime('With `mtbf`, the time until the failure is repaired.', [
     '10min',
     'constant(10min)',
     'lognormal(p50=10min, p99=2h)',
   ]),
-}));
+};
 
 /** The value of `mtbf` or `mttr` as in a scenario file. */
 export const printRate = (time: Distribution): string | undefined =>

@@ -1,11 +1,10 @@
 /** An administrator's request to one node, such as a change of membership. */
 
-import * as z from 'zod';
 import { type Choose, chance, oneOf, weighted } from '../../kernel/choose.js';
 import type { Json } from '../../kernel/json.js';
-import { field } from '../../language/field.js';
-import { selector } from '../../language/selectors/field.js';
 import { groupsOf, printSelector, type Selector } from '../../language/selectors/selector.js';
+import { selector } from '../../language/selectors/setting.js';
+import { anyValue } from '../../language/setting.js';
 import { didYouMean } from '../../language/suggest.js';
 import type { AdminRequest } from './administrator.js';
 import { type FaultKeyword, printNodes } from './fault.js';
@@ -17,18 +16,18 @@ export const request: FaultKeyword<AdminRequest> = {
   name: 'request',
   about: 'An administrator sends a node a request, such as a change of membership.',
   example: 'request: leader(db), f: transfer',
-  fields: () => ({
+  fields: {
     request: selector(
       'The node that receives the request. If several nodes match, only the first that is running receives it.',
     ),
-    f: field({
-      is: 'text',
+    f: {
+      kind: 'text',
       expected: 'the name of a request',
-      about: 'The name of the request, such as transfer.',
-    }),
-    value: z.unknown().optional().meta({ description: 'The value in the request.' }),
-    nodes: selector('Nodes whose ids are sent in the request.').optional(),
-  }),
+      doc: 'The name of the request, such as transfer.',
+    },
+    value: anyValue('The value in the request.'),
+    nodes: { ...selector('Nodes whose ids are sent in the request.'), optional: true },
+  },
   read({ request: node, f, value = null, nodes }) {
     if (node === undefined || f === undefined) return undefined;
     return {

@@ -1,6 +1,5 @@
 /** Connection resets: the TCP connections of programs break while data is being sent. */
 import { drawFrom, mix } from '../../kernel/hash.js';
-import { byDefault, field } from '../../language/field.js';
 import { notation } from '../../language/quantity-format.js';
 import type { NodeId } from '../../model/message.js';
 import { generateShare } from './generate/links.js';
@@ -21,22 +20,20 @@ export const reset = hitsNodes<Reset>({
     'Connections of programs are reset. A request or a response is lost, and both ends get the error `ECONNRESET`.',
   example: 'reset: web, share: 10%',
   hits: 'Nodes that run a program. The fault applies to their incoming and outgoing connections, including those to modelled stores.',
-  fields: () => ({
-    share: byDefault(
-      field({
-        is: 'ratio',
-        positive: true,
-        about: 'Share of the requests and responses that break their connection.',
-      }),
-      '100%',
-    ),
-    only: field({
-      is: 'count',
+  fields: {
+    share: {
+      kind: 'ratio',
+      positive: true,
+      default: '100%',
+      doc: 'Share of the requests and responses that break their connection.',
+    },
+    only: {
+      kind: 'count',
       min: 1,
-      about:
-        'Only the request or response with this number breaks its connection. Counting begins when the fault starts. Shrinking produces such faults.',
-    }).optional(),
-  }),
+      optional: true,
+      doc: 'Only the request or response with this number breaks its connection. Counting begins when the fault starts. Shrinking produces such faults.',
+    },
+  },
   read: ({ share, only }, nodes) =>
     share === undefined
       ? undefined

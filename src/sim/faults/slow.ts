@@ -3,7 +3,6 @@
 import { spread } from '../../kernel/choose.js';
 import { sumOf } from '../../kernel/collect.js';
 import { roundedDown } from '../../kernel/samples.js';
-import { field } from '../../language/field.js';
 import { slowDown, speedUp } from '../world/lifecycle.js';
 import { generateTargets } from './generate/nodes.js';
 import { hasModel, hitsNodes, ids, type OnNodes } from './hits-nodes.js';
@@ -22,15 +21,15 @@ export const slow = hitsNodes<Slow>({
   about: 'Nodes become slower by a factor.',
   example: 'slow: db/1, by: 3',
   hits: 'Nodes that become slower.',
-  fields: () => ({
-    by: field({
-      is: 'number',
+  fields: {
+    by: {
+      kind: 'number',
       min: 1,
       max: 1e6,
       expected: 'a factor from 1 to 1000000, such as 3 or 1.5',
-      about: 'The factor by which jobs and disk syncs take longer; timers are not affected.',
-    }),
-  }),
+      doc: 'The factor by which jobs and disk syncs take longer; timers are not affected.',
+    },
+  },
   read: ({ by }, nodes) => (by === undefined ? undefined : { kind: 'slow', nodes, by: by as number }),
   print: ({ by }) => ({ by }),
   canHit: hasModel,

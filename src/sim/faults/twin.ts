@@ -2,9 +2,8 @@
 
 import { randomSubset } from '../../kernel/choose.js';
 import { numbersFrom } from '../../kernel/collect.js';
-import { field } from '../../language/field.js';
-import { selector } from '../../language/selectors/field.js';
 import { groupsOf, type Selector } from '../../language/selectors/selector.js';
+import { selector } from '../../language/selectors/setting.js';
 import { tcpServer } from '../../model/tcp-server.js';
 import type { Group } from '../declared-groups.js';
 import { start } from '../world/lifecycle.js';
@@ -33,20 +32,24 @@ const onNodes = hitsNodes<Twin>({
   example: 'twin: db/1, with: db/2',
   hits: 'Byzantine nodes, which run as two copies with one identity. The second copy starts with an empty disk, and keeps its state from one such fault to the next. Hunts generate this fault only if `kinds` lists it.',
   hitsClients: true,
-  fields: () => ({
+  fields: {
     with: selector(
       'The nodes and clients that talk to the second copy while the fault lasts. All others talk to the original.',
     ),
-    both: selector(
-      'The nodes that talk to both copies, and so can receive two different votes from one identity.',
-    ).optional(),
-    repeats: field({
-      is: 'count',
+    both: {
+      ...selector(
+        'The nodes that talk to both copies, and so can receive two different votes from one identity.',
+      ),
+      optional: true,
+    },
+    repeats: {
+      kind: 'count',
       min: 1,
       max: REPEATS_MAX,
-      about: 'How many more times both copies send each of their messages.',
-    }).optional(),
-  }),
+      optional: true,
+      doc: 'How many more times both copies send each of their messages.',
+    },
+  },
   read: (values, nodes) =>
     values.with === undefined
       ? undefined

@@ -1,25 +1,15 @@
 /** The key `runtime.gc` of a node group: its garbage collector, its heap and how much its work allocates. */
+
 import { fail, ok } from '../../language/expression.js';
-import { byDefault, field } from '../../language/field.js';
-import { printMemory } from '../../language/pod-quantity.js';
 import type { Read } from '../../language/problem.js';
-import { percentNotation } from '../../language/quantity-format.js';
+import { settings, type ValuesOf } from '../../language/setting.js';
 import { nearest, oneOf } from '../../language/suggest.js';
 import { duration, type MeasuresSpec, overTime, share } from '../../model/params.js';
 import { COLLECTORS, type Collector } from './collectors.js';
-import { memoryField } from './memory-use.js';
+import { memory } from './memory-use.js';
 
-/** Amounts are in bytes. */
-export interface GcSettings {
-  /** The full name of a collector. */
-  readonly like: string;
-  /** `undefined` if the heap limit follows from the memory limit. */
-  readonly heap: number | undefined;
-  /** For each request, record or job. */
-  readonly allocation: number;
-  /** The share of the allocation that replaces long-lived data, from 0 to 1. */
-  readonly kept: number;
-}
+/** Amounts are in bytes. `like` is the full name of a collector. */
+export interface GcSettings extends ValuesOf<typeof GC> {}
 
 const NAMES = COLLECTORS.map(({ name }) => name);
 const LIKE = `a garbage collector: ${oneOf(NAMES)}`;
@@ -37,35 +27,28 @@ function readCollector(text: string): Read<string> {
   return fail({ offset: 0 }, LIKE, text, hint);
 }
 
-export const collectorOf = ({ like }: Pick<GcSettings, 'like'>): Collector =>
+export const collectorOf = ({ like }: { readonly like: string }): Collector =>
   COLLECTORS.find(({ name }) => name === like)!;
 
-export const gcFields = {
-  like: field({
-    is: readCollector,
+export const GC = settings({
+  like: {
+    kind: readCollector,
     expected: LIKE,
     examples: NAMES,
-    about: `The measured collector. ${COLLECTORS.map(({ name, about }) => `\`${name}\`: ${about}`).join(' ')}`,
-  }),
-  heap: memoryField(
-    'The heap limit. A process whose live data exceeds it is killed. The default for the JVM is a quarter of the memory limit, but at least 126Mi and at most half of the limit.',
-  ).optional(),
-  allocation: memoryField('The memory that each request, record or scheduled job allocates.'),
-  kept: byDefault(
-    field({
-      is: 'ratio',
-      about:
-        'The share of the allocation that replaces long-lived data, such as entries of a cache. The rest dies young.',
-    }),
-    '0%',
-  ),
-};
-
-export const printGc = ({ like, heap, allocation, kept }: GcSettings) => ({
-  like,
-  heap: heap && printMemory(heap),
-  allocation: printMemory(allocation),
-  kept: kept === 0 ? undefined : percentNotation(kept),
+    doc: `The measured collector. ${COLLECTORS.map(({ name, about }) => `\`${name}\`: ${about}`).join(' ')}`,
+  },
+  heap: {
+    ...memory(
+      'The heap limit. A process whose live data exceeds it is killed. The default for the JVM is a quarter of the memory limit, but at least 126Mi and at most half of the limit.',
+    ),
+    optional: true,
+  },
+  allocation: memory('The memory that each request, record or scheduled job allocates.'),
+  kept: {
+    kind: 'ratio',
+    default: '0%',
+    doc: 'The share of the allocation that replaces long-lived data, such as entries of a cache. The rest dies young.',
+  },
 });
 
 export const gcMeasures = {

@@ -1,9 +1,10 @@
 /** The key `runtime.memory` of a node group: how much memory its process uses. */
+
 import { type Duration, SECOND } from '../../kernel/time.js';
 import { fail, ok } from '../../language/expression.js';
-import { field } from '../../language/field.js';
 import { printMemory, readMemory } from '../../language/pod-quantity.js';
 import type { Read } from '../../language/problem.js';
+import { settings, type ValuesOf } from '../../language/setting.js';
 import type { AnyModel } from '../../model/model.js';
 
 /** Memory that the process never frees. */
@@ -14,15 +15,7 @@ export interface Leak {
 }
 
 /** Amounts are in bytes. A process uses `base`, `perRequest` for each piece of work that it holds, and what has leaked. */
-export interface MemoryUse {
-  readonly base: number;
-  readonly perRequest: number;
-  /** Replaces `perRequest` for work that holds no thread. It is at most `perRequest`. */
-  readonly perWaiting?: number;
-  /** For each entry of a cache or store; see {@link bytesPerEntry}. */
-  readonly perEntry?: number;
-  readonly leak: Leak | undefined;
-}
+export interface MemoryUse extends ValuesOf<typeof MEMORY_USE> {}
 
 /** The function with which a model counts the entries of a node, if it has one. */
 export const entryCounterOf = ({ entries }: AnyModel) => (entries === 'none' ? undefined : entries?.count);
@@ -62,32 +55,44 @@ function readLeak(text: string): Read<Leak> {
   return ok({ bytes: bytes.value, per: per as Leak['per'] });
 }
 
-export const leakField = (about: string) =>
-  field({ is: readLeak, expected: LEAK, examples: ['2Ki/request', '10Mi/min'], about }).optional();
+export const leak = (doc: string) =>
+  ({
+    kind: readLeak,
+    print: ({ bytes, per }: Leak) => `${printMemory(bytes)}/${per}`,
+    expected: LEAK,
+    examples: ['2Ki/request', '10Mi/min'],
+    optional: true,
+    doc,
+  }) as const;
 
-export const memoryField = (about: string) =>
-  field({ is: readMemory, expected: 'an amount of memory such as 512Mi', examples: ['512Mi', '1Gi'], about });
+export const memory = (doc: string) =>
+  ({
+    kind: readMemory,
+    print: printMemory,
+    expected: 'an amount of memory such as 512Mi',
+    examples: ['512Mi', '1Gi'],
+    doc,
+  }) as const;
 
-export const memoryUseFields = {
-  base: memoryField('The memory of an idle process.'),
-  perRequest: memoryField(
-    'The memory for each request, record or scheduled job that is in progress or queued at the node. The default is 0.',
-  ).optional(),
-  perWaiting: memoryField(
-    'The memory for each request, record or scheduled job that waits for one of the `threads`, in place of `perRequest`. With 0, only running work uses memory, so a concurrency limit or semaphore bounds it. The default is `perRequest`.',
-  ).optional(),
-  perEntry: memoryField(
-    'The memory for each distinct key that a cache or store holds, such as a time series of a metric with high cardinality. The default is the parameter `valueSize`, or 0 for a model without it.',
-  ).optional(),
-  leak: leakField('Memory that is freed only when the process ends.'),
-};
-
-export const printLeak = (leak: Leak | undefined) => leak && `${printMemory(leak.bytes)}/${leak.per}`;
-
-export const printMemoryUse = ({ base, perRequest, perWaiting, perEntry, leak }: MemoryUse) => ({
-  base: printMemory(base),
-  perRequest: perRequest === 0 ? undefined : printMemory(perRequest),
-  perWaiting: perWaiting === undefined ? undefined : printMemory(perWaiting),
-  perEntry: perEntry === undefined ? undefined : printMemory(perEntry),
-  leak: printLeak(leak),
+export const MEMORY_USE = settings({
+  base: memory('The memory of an idle process.'),
+  perRequest: {
+    ...memory(
+      'The memory for each request, record or scheduled job that is in progress or queued at the node.',
+    ),
+    default: 0,
+  },
+  perWaiting: {
+    ...memory(
+      'The memory for each request, record or scheduled job that waits for one of the `threads`, in place of `perRequest`. With 0, only running work uses memory, so a concurrency limit or semaphore bounds it. The default is `perRequest`.',
+    ),
+    optional: true,
+  },
+  perEntry: {
+    ...memory(
+      'The memory for each distinct key that a cache or store holds, such as a time series of a metric with high cardinality. The default is the parameter `valueSize`, or 0 for a model without it.',
+    ),
+    optional: true,
+  },
+  leak: leak('Memory that is freed only when the process ends.'),
 });

@@ -1,10 +1,10 @@
 /** The keys `resources` and `runtime` of a node group: what a node is given, and how its process uses it. */
-import * as z from 'zod';
-import { byDefault, field } from '../../language/field.js';
-import { printCpu, printMemory, readCpu } from '../../language/pod-quantity.js';
+
+import { printCpu, readCpu } from '../../language/pod-quantity.js';
+import { type DataOf, settings } from '../../language/setting.js';
 import { type MeasuresSpec, overTime, share } from '../../model/params.js';
-import { type GcSettings, gcMeasures, printGc } from './gc-settings.js';
-import { type MemoryUse, memoryField, printMemoryUse } from './memory-use.js';
+import { GC, gcMeasures } from './gc-settings.js';
+import { MEMORY_USE, memory } from './memory-use.js';
 
 /** CPU is in cores, and memory in bytes. */
 export interface Amounts {
@@ -18,11 +18,7 @@ export interface Resources {
   readonly limits: Amounts;
 }
 
-export interface Runtime {
-  readonly scheduling: 'run-to-completion' | 'time-slicing';
-  readonly memory?: MemoryUse | undefined;
-  readonly gc?: GcSettings | undefined;
-}
+export interface Runtime extends DataOf<typeof POD.runtime.keys> {}
 
 /** The parts of a node group that this folder reads. Each is absent if the file does not state it. */
 export interface PodSpec {
@@ -49,57 +45,79 @@ export const requestsOf = ({ resources }: PodSpec): Amounts => ({
   memory: resources?.requests.memory ?? resources?.limits.memory,
 });
 
-export const resourcesFields = { requests: z.unknown().optional(), limits: z.unknown().optional() };
+const cpu = (doc: string) =>
+  ({
+    kind: readCpu,
+    print: printCpu,
+    expected: 'an amount of CPU such as 250m',
+    examples: ['250m', '1'],
+    doc,
+  }) as const;
 
-export const cpuField = (about: string) =>
-  field({ is: readCpu, expected: 'an amount of CPU such as 250m', examples: ['250m', '1'], about });
+const underAmounts = (key: string) => `put ${key} under requests or limits, as in Kubernetes`;
 
-export const amountFields = {
-  requests: {
-    cpu: cpuField(
-      'The CPU that is reserved for a node. Nodes on a busy machine share its cores in proportion to it. The default is the limit.',
-    ).optional(),
-    memory: memoryField('The memory that is reserved for a node. The default is the limit.').optional(),
+export const POD = settings({
+  resources: {
+    kind: 'mapping',
+    optional: true,
+    doc: 'The CPU and memory of each node, as in Kubernetes.',
+    misplaced: { cpu: underAmounts('cpu'), memory: underAmounts('memory') },
+    keys: {
+      requests: {
+        kind: 'mapping',
+        doc: 'What is reserved for each node.',
+        keys: {
+          cpu: {
+            ...cpu(
+              'The CPU that is reserved for a node. Nodes on a busy machine share its cores in proportion to it. The default is the limit.',
+            ),
+            optional: true,
+          },
+          memory: {
+            ...memory('The memory that is reserved for a node. The default is the limit.'),
+            optional: true,
+          },
+        },
+      },
+      limits: {
+        kind: 'mapping',
+        doc: 'What each node may use at most.',
+        keys: {
+          cpu: {
+            ...cpu(
+              'The CPU time that a node may use in each period of 100 ms. When it is spent, all threads wait for the next period.',
+            ),
+            optional: true,
+          },
+          memory: {
+            ...memory(
+              'The memory above which a node is killed and restarted. It has this effect only with `runtime.memory`.',
+            ),
+            optional: true,
+          },
+        },
+      },
+    },
   },
-  limits: {
-    cpu: cpuField(
-      'The CPU time that a node may use in each period of 100 ms. When it is spent, all threads wait for the next period.',
-    ).optional(),
-    memory: memoryField(
-      'The memory above which a node is killed and restarted. It has this effect only with `runtime.memory`.',
-    ).optional(),
-  },
-};
-
-export const runtimeFields = {
-  memory: z.unknown().optional(),
-  gc: z.unknown().optional(),
-  scheduling: byDefault(
-    field({
-      is: 'name',
-      options: ['run-to-completion', 'time-slicing'],
-      about:
-        'How work shares the cores. With `run-to-completion`, a step keeps its core until it ends, as in an event loop. With `time-slicing`, all runnable threads progress at the same speed.',
-    }),
-    'run-to-completion',
-  ),
-};
-
-const printAmounts = ({ cpu, memory }: Amounts) =>
-  (cpu ?? memory) === undefined
-    ? undefined
-    : { cpu: cpu && printCpu(cpu), memory: memory && printMemory(memory) };
-
-/** Returns both keys as a scenario file writes them. */
-export const printPod = ({ resources, runtime }: PodSpec) => ({
-  resources: resources && {
-    requests: printAmounts(resources.requests),
-    limits: printAmounts(resources.limits),
-  },
-  runtime: runtime && {
-    scheduling: runtime.scheduling === 'time-slicing' ? runtime.scheduling : undefined,
-    memory: runtime.memory && printMemoryUse(runtime.memory),
-    gc: runtime.gc && printGc(runtime.gc),
+  runtime: {
+    kind: 'mapping',
+    optional: true,
+    doc: 'How the process of each node uses its CPU and memory.',
+    keys: {
+      memory: { kind: 'mapping', keys: MEMORY_USE, optional: true, doc: 'How much memory the process uses.' },
+      gc: {
+        kind: 'mapping',
+        keys: GC,
+        optional: true,
+        doc: 'Garbage collection. The live heap is what `memory` states.',
+      },
+      scheduling: {
+        kind: 'choice',
+        options: ['run-to-completion', 'time-slicing'],
+        default: 'run-to-completion',
+        doc: 'How work shares the cores. With `run-to-completion`, a step keeps its core until it ends, as in an event loop. With `time-slicing`, all runnable threads progress at the same speed.',
+      },
+    },
   },
 });
 

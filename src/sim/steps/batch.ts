@@ -21,10 +21,10 @@ export interface Batch extends Limits {
 
 const CALL = 'batch(size=32, wait=5ms)';
 const ARGUMENTS = {
-  size: { is: 'count', min: 1, max: 100_000 },
-  wait: { is: 'duration', unlimited: true, byDefault: '0s' },
-  concurrency: { is: 'count', min: 1, unlimited: true, byDefault: '1' },
-  restartWait: { is: 'flag', byDefault: 'false' },
+  size: { kind: 'count', min: 1, max: 100_000 },
+  wait: { kind: 'duration', unlimited: true, default: '0s' },
+  concurrency: { kind: 'count', min: 1, unlimited: true, default: '1' },
+  restartWait: { kind: 'flag', default: 'false' },
 } as const;
 
 export const batch: StepKeyword<Batch> = {

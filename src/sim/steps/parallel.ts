@@ -28,7 +28,7 @@ interface First {
 type Need = { readonly steps: number } | { readonly share: number };
 
 const LIMITED = 'parallel(limit=3)';
-const ARGUMENTS = { limit: { is: 'count', min: 1, unlimited: true } } as const;
+const ARGUMENTS = { limit: { kind: 'count', min: 1, unlimited: true } } as const;
 
 export const parallel: StepKeyword<Parallel> = {
   name: 'parallel',

@@ -1,10 +1,10 @@
 /** Syntax that several steps share. */
 
-import type { ArgumentSpecs, ValuesOf } from '../../language/argument-spec.js';
 import { type Call, readArguments } from '../../language/arguments.js';
 import { type Distribution, parseDistribution } from '../../language/distributions/index.js';
 import { fail, ok, parseExpression } from '../../language/expression.js';
 import type { Read } from '../../language/problem.js';
+import type { Settings, ValuesOf } from '../../language/setting.js';
 import type { Phrase, Step } from './step.js';
 
 /** Reads a duration. */
@@ -19,7 +19,7 @@ export function stepsIn({ text, inside, path, steps }: Phrase, example: string):
 }
 
 /** Reads arguments in parentheses. `example` is the keyword with such arguments, as in `batch(size=32)`. */
-export function readStepArguments<const S extends ArgumentSpecs>(
+export function readStepArguments<const S extends Settings>(
   args: string,
   specs: S,
   example: string,

@@ -4,6 +4,7 @@ import type { Json } from '../../kernel/json.js';
 import type { Instant } from '../../kernel/time.js';
 import type { Arrivals } from '../../language/arrivals/index.js';
 import type { Keys } from '../../language/keys/index.js';
+import { settings, type ValuesOf } from '../../language/setting.js';
 import type { Policy } from '../../model/policy.js';
 import type { Placement } from '../places/placement.js';
 import type { SessionsSpec } from '../sessions/spec.js';
@@ -11,7 +12,53 @@ import type { Sizes } from '../world/wire/sizes.js';
 import type { TransactionKinds } from './transaction-kinds/index.js';
 import type { Line } from './transaction-kinds/script.js';
 
-export interface ClientGroup extends Policy, Sizes {
+/** The keys that decide when, and how much, a client group sends and records. */
+export const SENDING = settings({
+  priority: {
+    kind: 'count',
+    min: 0,
+    max: 1000,
+    optional: true,
+    doc: 'The priority of the requests. It affects only models that schedule or shed requests by priority. Smaller values are more urgent. The default is 0.',
+  },
+  from: {
+    kind: 'duration',
+    default: '0s',
+    compiles: true,
+    doc: 'The time at which the group starts sending operations.',
+  },
+  until: {
+    kind: 'duration',
+    optional: true,
+    compiles: true,
+    doc: 'The time after which no new operation starts. The default is the end of the run.',
+  },
+  maxInFlight: {
+    kind: 'count',
+    min: 1,
+    max: 10_000_000,
+    unlimited: true,
+    default: 'unlimited',
+    compiles: true,
+    doc: 'The maximum number of concurrent operations in the group. Further arrivals are shed.',
+  },
+  maxOperations: {
+    kind: 'count',
+    min: 1,
+    unlimited: true,
+    default: 'unlimited',
+    compiles: true,
+    doc: 'The number of operations after which the group stops.',
+  },
+  history: {
+    kind: 'flag',
+    default: true,
+    compiles: true,
+    doc: 'Whether operations may be recorded for checkers and reports. Without faults, transactions or an expectation that needs the history, only the first ones are kept. With false, none are kept in any case, and outages are not measured.',
+  },
+});
+
+export interface ClientGroup extends Policy, Sizes, Omit<ValuesOf<typeof SENDING>, 'until'> {
   readonly name: string;
   /** Number of client nodes. With open-loop arrivals, each has as many sessions as it needs. */
   readonly count: number;
@@ -35,17 +82,8 @@ export interface ClientGroup extends Policy, Sizes {
   readonly keys: Keys;
   /** Object type of each key for the linearizability checker: `cas-register` (read, write, cas), `list-append`, … */
   readonly object: string;
-  /** Priority of requests; smaller is more urgent. */
-  readonly priority: number | undefined;
-  /** Start and end of the clients' activity. */
-  readonly from: Instant;
+  /** The end of the clients' activity. */
   readonly until: Instant;
-  /** Maximum number of concurrent operations in the group; further ones fail immediately as `shed`. */
-  readonly maxInFlight: number;
-  /** Maximum number of operations; `Infinity` for no limit. */
-  readonly maxOperations: number;
-  /** Whether to keep a history; otherwise only metrics. */
-  readonly history: boolean;
 }
 
 /** Whether the group has sessions that send no operations. Its `arrivals` and `operations` are then placeholders. */

@@ -59,7 +59,7 @@ test('a custom distribution is parsed, printed and sampled like the built-in one
     name: 'rising',
     about: 'The longer, the likelier.',
     example: 'rising(5ms)',
-    arguments: { high: { is: 'amount' } },
+    arguments: { high: { kind: 'amount' } },
     law: ({ high }) => ({
       quantile: (u) => high * Math.sqrt(u),
       below: (x) => (x / high) ** 2,

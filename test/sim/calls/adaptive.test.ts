@@ -1,6 +1,7 @@
 /** Adaptive limits, checked against samples computed by hand from concurrency-limits, and client-side throttling. */
 
 import { expect, test } from 'vitest';
+import { defaultOf } from '../../../src/language/read-settings.js';
 import type { AdaptiveLimit } from '../../../src/model/policy.js';
 import { createAdapt } from '../../../src/sim/calls/limit/adaptive.js';
 import { POLICY } from '../../../src/sim/calls/policy.js';
@@ -10,7 +11,7 @@ import { run, server } from './running.js';
 
 /** Returns the limit after each sample. The sample `10/5!` means a latency of 10 ms, 5 in flight, and a drop. */
 function limits(text: string, samples: string): number[] {
-  const adapt = createAdapt(POLICY.limit.field.parse(text) as AdaptiveLimit, () => 1);
+  const adapt = createAdapt(defaultOf({ ...POLICY.limit, default: text }) as AdaptiveLimit, () => 1);
   return samples.split(' ').map((sample) => {
     const [ms, inFlight] = sample.split('/').map(Number.parseFloat);
     return adapt(ms! * 1e6, inFlight!, sample.endsWith('!'));

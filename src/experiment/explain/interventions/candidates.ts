@@ -4,6 +4,7 @@ import type { Factor } from '../../../analysis/results/advice.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
 import { durationNotation } from '../../../language/quantity-format.js';
 import { groupsOf } from '../../../language/selectors/selector.js';
+import { leavesOf } from '../../../language/setting.js';
 import { type Change, type ChangeRole, change, type Proposal } from '../../../model/change.js';
 import { scalable } from '../../../model/control-plane.js';
 import type { AnyModel } from '../../../model/model.js';
@@ -11,6 +12,7 @@ import type { ParamSpec } from '../../../model/params.js';
 import type { Policy } from '../../../model/policy.js';
 import { unusedParams } from '../../../scenario/applies-when.js';
 import { groupsCalledBy, groupsInSteps, holdersOf, reachedFrom } from '../../../scenario/called-groups.js';
+import { NODE } from '../../../scenario/keys/node.js';
 import type { NodeGroup } from '../../../scenario/node-group.js';
 import { paramTree } from '../../../scenario/print.js';
 import { visible } from '../../../scenario/read/params.js';
@@ -27,14 +29,7 @@ import { NETWORK, SIZE_KEYS } from '../../../sim/world/wire/sizes.js';
 import { loadOf } from '../../run/load.js';
 import { addsCapacity, breaksLoop, type Candidate, type Editable, type Intervention } from './candidate.js';
 import { idleOutlasting, LONGER_DRAIN, LONGER_IDLE, MORE_SLOTS } from './connection-changes.js';
-import {
-  type Changes,
-  changesByKind,
-  LIFECYCLE_CHANGES,
-  LONGER_PRE_STOP,
-  MORE_NODES,
-  policyChanges,
-} from './core-changes.js';
+import { type Changes, changesByKind, LONGER_PRE_STOP, MORE_NODES, policyChanges } from './core-changes.js';
 import { factorBetween, ladderOf, type Rung, totalDuration } from './ladder.js';
 import { podCandidates } from './pod-changes.js';
 
@@ -157,8 +152,6 @@ function ofBatches(site: Site, stated: Stated): Candidate[] {
   });
 }
 
-const BETTER_CLOCKS: Change = { role: 'environment', to: 'less', against: ['safety'] };
-
 function ofGroup(group: NodeGroup, { nodes }: Scenario, models: Models, stated: Stated): Candidate[] {
   const { name, model, count, lifecycle } = group;
   const site = { section: `nodes.${name}`, group: name, byDefault: undefined };
@@ -180,30 +173,26 @@ function ofGroup(group: NodeGroup, { nodes }: Scenario, models: Models, stated: 
     Object.entries<ParamSpec>(models.get(model)!.params)
       .flatMap(([key, { changes = [] }]) => (stated.values.has(`nodes.${name}.params.${key}`) ? changes : []))
       .find((each) => each.role === 'limit' && each.givesUp) ?? {};
-  const disk = { ...site, key: 'disk.sync', subject: `the disk sync time of ${name}`, isDistribution: true };
-  const ofClock = (key: string) => ({
+  const ofKey = (key: string, noun = key): Site => ({
     ...site,
-    key: `clock.${key}`,
-    subject: `the clock ${key} of ${name}`,
-    isDistribution: true,
-    // A tenth of a large error can still break a guarantee.
-    factorMax: FACTOR_MAX.setting,
-  });
-  const ofLifecycle = (key: string) => ({
-    ...site,
-    key: `lifecycle.${key}`,
-    subject: `the lifecycle.${key} of ${name}`,
+    key,
+    subject: `the ${noun} of ${name}`,
     isDistribution: true,
   });
+  const declared = leavesOf(NODE, group).flatMap(([key, { changes = [], noun }]) =>
+    changes.flatMap((each) => {
+      // A tenth of a large error can still break a guarantee.
+      const reach = each.role === 'environment' && { factorMax: FACTOR_MAX.setting };
+      return ofSite({ ...ofKey(key, noun), ...reach }, each, stated);
+    }),
+  );
   return [
     // With an autoscaler, the count is only the initial size, which would help for no longer than a run lasts.
     ...(resizerOf(name, nodes, models)
       ? []
       : ofSite(size, { ...MORE_NODES, ...(givesUp && { givesUp }) }, stated)),
-    ...ofSite(disk, change.work(), stated),
-    ...['offset', 'drift'].flatMap((key) => ofSite(ofClock(key), BETTER_CLOCKS, stated)),
-    ...(lifecycle ? ofSection(LIFECYCLE_CHANGES, ofLifecycle, stated) : []),
-    ...(lifecycle ? ofSite(ofLifecycle('preStop'), LONGER_PRE_STOP, stated) : []).map((each) =>
+    ...declared,
+    ...(lifecycle ? ofSite(ofKey('lifecycle.preStop'), LONGER_PRE_STOP, stated) : []).map((each) =>
       withGracePeriod(each, group, stated, (preStop) => {
         const { gracePeriod, preStop: before } = lifecycle!;
         const drain = group.connections?.drain ?? 0;

@@ -1,4 +1,4 @@
-/** The changes that the keys common to all models declare: node counts, call policies, life cycles and disks. */
+/** The changes that depend on other keys, and so cannot stand in the declaration of their own: mostly those of call policies. */
 
 import { durationNotation } from '../../../language/quantity-format.js';
 import { type Change, type ChangeOptions, change } from '../../../model/change.js';
@@ -204,17 +204,6 @@ const ROUTING_CHANGES: ChangesOf<'balance' | 'prefer' | 'eject'> = {
     change.to('zone', ['latency', 'cost'], OFF),
   ],
   eject: [change.to('share(50%, every=1s, min=5, members=2, max=50%)', 'faults', OFF)],
-};
-
-export const LIFECYCLE_CHANGES: Changes = {
-  provision: [change.work()],
-  start: [change.work()],
-  ready: [change.work()],
-  warmUp: [change.work()],
-  startCpu: [change.work('cost')],
-  warmUpCpu: [change.work('cost')],
-  discovery: [change.less('errors', { start: '1s' })],
-  gracePeriod: [change.more('errors', { start: '30s' })],
 };
 
 export const LONGER_PRE_STOP = change.more('errors', { start: '5s' });

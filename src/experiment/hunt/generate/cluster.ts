@@ -5,7 +5,8 @@ import { type Distribution, quantile } from '../../../language/distributions/ind
 import type { AnyModel, Assumptions, FaultKind } from '../../../model/model.js';
 import { isSystem } from '../../../scenario/called-groups.js';
 import { keywordAndDataOf } from '../../../scenario/expectations/index.js';
-import { excludedFor, LOSS } from '../../../scenario/never.js';
+import { LOSS } from '../../../scenario/keys/never.js';
+import { excludedFor } from '../../../scenario/never.js';
 import { stepsOf } from '../../../scenario/node-group.js';
 import { isInfrastructure } from '../../../scenario/resized.js';
 import type { Hunting, NodeGroup, Scenario } from '../../../scenario/scenario.js';

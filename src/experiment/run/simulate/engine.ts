@@ -1,21 +1,27 @@
 /**
- * Chooses the engine of a run. The compiled tier gets it only if every setting is in the lists here, or in those of the
- * lowering of its model. Give each new one values in `test/compiled/systems.ts`.
+ * Chooses the engine of a run. The compiled tier gets it only if every key declares that it `compiles`, and everything else
+ * is in the lists here or in those of the lowering of its model. Give each new setting values in `test/compiled/systems.ts`.
  */
 
-import { isOwnKeys } from '../../../analysis/history/own-keys.js';
 import type { RunRecord } from '../../../analysis/run-record.js';
 import { cached } from '../../../kernel/cached.js';
-import { isZero } from '../../../language/distributions/index.js';
+import { isSameJson, type Json } from '../../../kernel/json.js';
+import { LINK } from '../../../language/links/link.js';
+import { defaultOf } from '../../../language/read-settings.js';
 import { groupsOf, type Selector } from '../../../language/selectors/selector.js';
+import type { Settings } from '../../../language/setting.js';
 import type { Policy } from '../../../model/index.js';
 import { keywordAndDataOf } from '../../../scenario/expectations/index.js';
+import { CLIENT } from '../../../scenario/keys/client.js';
+import { NODE, VERSION } from '../../../scenario/keys/node.js';
+import { TOP } from '../../../scenario/keys/top.js';
 import { stepsOf } from '../../../scenario/node-group.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { sizesIn } from '../../../scenario/sizes.js';
 import type { Models } from '../../../scenario/source.js';
+import { POLICY_KEYS } from '../../../sim/calls/policy.js';
 import { withProgram } from '../../../sim/calls/programs.js';
-import { type Accepted, isEmpty, type Lowering, refusedIn } from '../../../sim/compiled/lowering.js';
+import { type Accepted, type Lowering, refusedIn } from '../../../sim/compiled/lowering.js';
 import { refusedStep } from '../../../sim/compiled/program.js';
 import { selectorsOf } from '../../../sim/faults/index.js';
 import { BACKLOG, REQUEST_RATE } from '../../../sim/world/part-measures.js';
@@ -39,119 +45,15 @@ const OPTIONS: Accepted = {
   only: { engine: 'auto', queue: 'fast', shuffleTies: false, freeze: false },
 };
 
-const SCENARIO: Accepted = {
-  any: [
-    ...['name', 'question', 'families', 'unknown', 'guesses', 'unstated', 'report', 'seed', 'runs'],
-    ...[
-      'duration',
-      'warmUp',
-      'warmUpBy',
-      'timing',
-      'stopsIfHopeless',
-      'maxEvents',
-      'operations',
-      'keyClasses',
-      'regions',
-    ],
-    // These have lists of their own.
-    ...['nodes', 'network', 'clients', 'faults', 'expect', 'observe'],
-  ],
-  only: { plugins: (all) => isEmpty([all]) },
-};
-
-const LINK: Accepted = {
-  any: ['latency', 'loss', 'checksum'],
-  only: { duplicate: 0, corrupt: 0, order: 'any', bandwidth: Infinity },
-};
-
-const withAny = ({ any, only }: Accepted, ...names: string[]): Accepted => ({
-  any: [...any, ...names],
-  only,
-});
-
-const LIFECYCLE: Accepted = {
-  any: [
-    'provision',
-    'start',
-    'ready',
-    'warmUp',
-    'slowdown',
-    'startCpu',
-    'warmUpCpu',
-    'discovery',
-    'preStop',
-    'gracePeriod',
-  ],
-  only: {},
-};
-
-const PRICE: Accepted = { any: ['currency', 'node', 'core', 'memory', 'request', 'execution'], only: {} };
-
-const VERSION: Accepted = {
-  any: ['errors', 'slowdown', 'after', 'rampUp', 'above', 'crashAfter', 'neverReady'],
-  only: { params: (params: object) => Object.keys(params).length === 0 },
-};
-
-const GROUP: Accepted = {
-  any: ['name', 'model', 'count', 'params', 'calls', 'never', 'placement', 'lifecycle', 'price', 'versions'],
-  only: {
-    clock: (clock) => refusedIn(clock, { any: [], only: { offset: isZero, drift: isZero } }).length === 0,
-    disk: (disk) => refusedIn(disk, { any: ['sync', 'onCrash'], only: {} }).length === 0,
-  },
-};
-
-const POLICY: Accepted = {
-  any: [
-    'like',
-    'timeout',
-    'deadline',
-    'passDeadline',
-    'attempts',
-    'retry',
-    'backoff',
-    'pushback',
-    'budget',
-    'pace',
-    'hedge',
-    'breaker',
-    'limit',
-    'keyLimit',
-    'connection',
-    'balance',
-    'resolve',
-    'eject',
-    'reconnect',
-    'fallback',
-    'idempotencyKeys',
-    'prefer',
-  ],
-  only: { cancel: 'never' },
-};
-
-const CLIENTS: Accepted = {
-  any: [
-    'name',
-    'count',
-    'target',
-    'arrivals',
-    'object',
-    'from',
-    'until',
-    'maxInFlight',
-    'maxOperations',
-    'history',
-    'placement',
-    ...POLICY.any,
-  ],
-  only: {
-    ...POLICY.only,
-    keys: (keys) => !isOwnKeys(keys),
-    operations: (all: readonly { f: string }[]) => all.every(({ f }) => f !== 'cas'),
-  },
+/** The properties that are no keys of a file, and that every engine supports. */
+const DERIVED = {
+  ofScenario: ['families', 'guesses', 'unstated', 'warmUpBy', 'timing', 'stopsIfHopeless'],
+  ofGroup: ['name', 'currency'],
+  ofLink: ['from', 'to', 'both'],
 };
 
 /** The faults, with their fields. */
-const FAULTS: Readonly<Record<string, readonly string[]>> = {
+export const FAULTS: Readonly<Record<string, readonly string[]>> = {
   crash: ['nodes', 'disk', 'downMax'],
   slow: ['nodes', 'by'],
   pause: ['nodes'],
@@ -164,9 +66,6 @@ const FAULTS: Readonly<Record<string, readonly string[]>> = {
 /** The expectations that are queries of the record. */
 const QUERIES = ['bound', 'measured', 'series', 'recovers', 'no-collapse', 'stable', 'cost', 'rto', 'rpo'];
 const SAMPLED_MEASURES = [BACKLOG, REQUEST_RATE];
-
-/** For the reference. */
-export const ACCEPTED = { LINK, LIFECYCLE, PRICE, VERSION, GROUP, POLICY, CLIENTS, FAULTS };
 
 export const loweringOf = ({ families }: Scenario, model: unknown): Lowering | undefined =>
   families.flatMap(({ lowerings }) => lowerings).find((each) => each.model === model);
@@ -225,23 +124,21 @@ export function soleRefusalOf(scenario: Scenario, models: Models): string | unde
 function* refusals(scenario: Scenario, models: Models): Iterable<string | false | undefined> {
   const under = (path: string, settings: object, accepted: Accepted) =>
     refusedIn(settings, accepted).map((name) => path + name);
+  const keysUnder = (path: string, data: object, declared: Settings, derived?: readonly string[]) =>
+    refusedKeys(data, declared, derived).map((name) => path + name);
   const lowerings = new Map(
     scenario.nodes.map(({ name, model }) => [name, loweringOf(scenario, models.get(model))]),
   );
   // The step `publish` and the bound `lag` belong to the queue's family, but serve a log too.
   const used = scenario.families.flatMap((family) => family.lowerings);
   for (const { name, model } of scenario.nodes) yield !lowerings.get(name) && `the model ${model}`;
-  yield* under('', scenario, SCENARIO);
-  yield* under('network.', scenario.network, withAny(LINK, 'zoneLatency', 'links'));
-  for (const link of scenario.network.links)
-    yield* under('network.links.', link, withAny(LINK, 'from', 'to', 'both'));
+  yield* refusedKeys(scenario, TOP, DERIVED.ofScenario);
+  for (const link of scenario.network.links) yield* keysUnder('network.links.', link, LINK, DERIVED.ofLink);
   for (const group of scenario.nodes) {
     const path = `nodes.${group.name}.`;
-    yield* under(path, group, GROUP);
-    yield* under(`${path}lifecycle.`, group.lifecycle ?? {}, LIFECYCLE);
-    yield* under(`${path}price.`, group.price ?? {}, PRICE);
+    yield* keysUnder(path, group, NODE, DERIVED.ofGroup);
     for (const { name, params, defects } of group.versions ?? [])
-      yield* under(`${path}versions.${name}.`, { params, ...defects }, VERSION);
+      yield* keysUnder(`${path}versions.${name}.`, { params, ...defects }, VERSION);
     const accepted = lowerings.get(group.name)?.params(group.count);
     if (accepted) yield* under(`${path}params.`, group.params, accepted);
     const step = refusedStep(
@@ -250,9 +147,10 @@ function* refusals(scenario: Scenario, models: Models): Iterable<string | false 
     );
     yield step && `the step ${step} of ${group.name}`;
     for (const [callee, policy] of Object.entries<Partial<Policy>>(group.calls))
-      yield* under(`${path}calls.${callee}.`, withProgram(policy), POLICY);
+      yield* keysUnder(`${path}calls.${callee}.`, withProgram(policy), POLICY_KEYS);
   }
-  for (const group of scenario.clients) yield* under(`clients.${group.name}.`, group, CLIENTS);
+  for (const group of scenario.clients)
+    yield* keysUnder(`clients.${group.name}.`, group, CLIENT, DERIVED.ofGroup);
   for (const { action } of scenario.faults) {
     const { kind } = action;
     yield !(kind in FAULTS) && `the fault ${kind}`;
@@ -260,7 +158,7 @@ function* refusals(scenario: Scenario, models: Models): Iterable<string | false 
       any: FAULTS[kind] ?? Object.keys(action),
       only: { kind },
     });
-    if (action.kind === 'degrade') yield* under(`the fault ${kind} with `, action.link, LINK);
+    if (action.kind === 'degrade') yield* keysUnder(`the fault ${kind} with `, action.link, LINK);
   }
   for (const each of [...scenario.expect, ...scenario.observe])
     yield !QUERIES.includes(('inner' in each ? each.inner : each).kind) &&
@@ -275,4 +173,20 @@ function* refusals(scenario: Scenario, models: Models): Iterable<string | false 
   yield recordings &&
     (recordings.channels.length > 0 || recordings.observers.some(({ needsAll }) => needsAll)) &&
     'a chart that observes messages';
+}
+
+/** The paths of the values that do not compile. A property without a declaration is among them, unless it is `derived`. */
+function refusedKeys(data: object, declared: Settings, derived: readonly string[] = []): string[] {
+  return Object.entries(data).flatMap(([key, value]) => {
+    if (value === undefined || derived.includes(key)) return [];
+    const setting = declared[key];
+    if (setting === undefined) return key;
+    const { compiles, keys, implied } = setting;
+    if (compiles === true)
+      return keys ? refusedKeys(value, keys, derived).map((each) => `${key}.${each}`) : [];
+    const isAccepted = compiles
+      ? compiles(value as never)
+      : isSameJson(value, (defaultOf(setting) ?? implied) as Json);
+    return isAccepted ? [] : key;
+  });
 }

@@ -3,7 +3,7 @@
 import type { SizingResult } from '../../../analysis/results/sweep.js';
 import type { Range } from '../../../analysis/stats/crossing/range.js';
 import { valueBetween } from '../../../analysis/stats/crossing/range.js';
-import { TOTAL_MAX } from '../../../scenario/fields.js';
+import { TOTAL_MAX } from '../../../scenario/keys/shared.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import { written } from '../../../scenario/sweep-values.js';

@@ -1,6 +1,6 @@
 /** Definition of a theory for the command line: names, documentation, arguments and computation. */
 import type { Steady } from '../../../analysis/stats/theory/prediction.js';
-import type { ArgumentSpecs, ValuesOf } from '../../../language/argument-spec.js';
+import type { Settings, ValuesOf } from '../../../language/setting.js';
 
 interface Described {
   /** The theory's name, either in Kendall's notation (`M/M/c`) or as a word. */
@@ -16,17 +16,17 @@ interface Described {
   readonly example: string;
 }
 
-interface Spec<A extends ArgumentSpecs> extends Described {
+interface Spec<A extends Settings> extends Described {
   readonly arguments: A;
   readonly compute: (values: ValuesOf<A>, quantiles: readonly number[]) => Steady;
 }
 
 export interface Definition extends Described {
-  readonly arguments: ArgumentSpecs;
+  readonly arguments: Settings;
   readonly compute: (values: Readonly<Record<string, unknown>>, quantiles: readonly number[]) => Steady;
 }
 
 /** Defines a theory. The compiler checks that `compute` matches the declared arguments. */
-export function define<const A extends ArgumentSpecs>(spec: Spec<A>): Definition {
+export function define<const A extends Settings>(spec: Spec<A>): Definition {
   return { ...spec, compute: (values, quantiles) => spec.compute(values as ValuesOf<A>, quantiles) };
 }

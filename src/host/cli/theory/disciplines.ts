@@ -28,32 +28,31 @@ import { ANY_SERVICE, GENERAL, MARKOVIAN, MMC } from './single-station.js';
 import { DISTRIBUTION, RATE, readMeanTime, readParts, SERVERS } from './syntax.js';
 
 const classes = {
-  is: readClass,
+  kind: readClass,
   placeholder: 'name:rate:service',
   repeats: true,
-  about:
-    'a customer class; list the highest priority first. With several servers, all classes need the same service time',
+  doc: 'a customer class; list the highest priority first. With several servers, all classes need the same service time',
 } as const;
 
 const moments = {
-  arrivals: { ...RATE, optional: true, about: 'customers per second' },
+  arrivals: { ...RATE, optional: true, doc: 'customers per second' },
   interarrival: {
     ...DISTRIBUTION,
     optional: true,
-    about: 'time between arrivals, any distribution, instead of --arrivals',
+    doc: 'time between arrivals, any distribution, instead of --arrivals',
   },
   arrivalScv: {
-    is: 'number',
+    kind: 'number',
     min: 0,
     optional: true,
-    about: 'squared coefficient of variation of the interarrival time (1 with --arrivals)',
+    doc: 'squared coefficient of variation of the interarrival time (1 with --arrivals)',
   },
-  service: { ...DISTRIBUTION, about: ANY_SERVICE },
+  service: { ...DISTRIBUTION, doc: ANY_SERVICE },
   serviceScv: {
-    is: 'number',
+    kind: 'number',
     min: 0,
     optional: true,
-    about: 'squared coefficient of variation of the service time; overrides that of --service',
+    doc: 'squared coefficient of variation of the service time; overrides that of --service',
   },
 } as const;
 
@@ -86,11 +85,11 @@ export const DISCIPLINES: readonly Definition[] = [
       ...GENERAL,
       servers: { ...SERVERS, optional: true },
       size: {
-        is: (text: string) => andThen(readMeanTime(text), (size) => ok({ name: `size ${text}`, size })),
+        kind: (text: string) => andThen(readMeanTime(text), (size) => ok({ name: `size ${text}`, size })),
         placeholder: 'time',
         repeats: true,
         optional: true,
-        about: 'also print the mean sojourn time of a customer with this service time (one server)',
+        doc: 'also print the mean sojourn time of a customer with this service time (one server)',
       },
     },
     compute: ({ size, servers: c = 1, ...station }) => {
@@ -162,7 +161,7 @@ export const DISCIPLINES: readonly Definition[] = [
     example: 'staffing --arrivals 980/s --service 1s --wait-probability 20%',
     arguments: {
       ...MARKOVIAN,
-      waitProbability: { is: 'ratio', about: 'the share of customers who may have to wait' },
+      waitProbability: { kind: 'ratio', doc: 'the share of customers who may have to wait' },
     },
     compute: (of) => {
       if (!(of.waitProbability > 0 && of.waitProbability < 1))
@@ -192,7 +191,7 @@ function byPriority(
 }
 
 function readClass(text: string): Read<Omit<PriorityClass, 'priority'>> {
-  const parts = { name: { is: 'text' }, rate: RATE, service: DISTRIBUTION } as const;
+  const parts = { name: { kind: 'text' }, rate: RATE, service: DISTRIBUTION } as const;
   return readParts(text, /^([^:]+):([^:]*):(.*)$/, 'name:rate:service, as in gold:2/s:100ms', parts);
 }
 

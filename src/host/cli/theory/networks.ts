@@ -32,19 +32,19 @@ export const NETWORKS: readonly Definition[] = [
     about: 'an open network of stations with exponential service and random routing',
     example: "jackson --station web:10ms:2 --station db:20ms:1 --arrivals web:100/s --route 'web->db:0.4'",
     arguments: {
-      station: { is: readStation, placeholder: 'name:service:servers', repeats: true, about: 'a station' },
+      station: { kind: readStation, placeholder: 'name:service:servers', repeats: true, doc: 'a station' },
       arrivals: {
-        is: readArrivals,
+        kind: readArrivals,
         placeholder: 'name:rate',
         repeats: true,
-        about: 'external arrivals at a station (Poisson)',
+        doc: 'external arrivals at a station (Poisson)',
       },
       route: {
-        is: readRoute,
+        kind: readRoute,
         placeholder: 'from->to:share',
         repeats: true,
         optional: true,
-        about: 'the share of customers routed from one station to another; the rest leave the network',
+        doc: 'the share of customers routed from one station to another; the rest leave the network',
       },
     },
     compute: ({ station, arrivals, route }) => openNetwork(station, arrivals, route ?? []),
@@ -56,13 +56,13 @@ export const NETWORKS: readonly Definition[] = [
     example: 'mva --station cpu:5ms:4 --station disk:30ms:1:2 --customers 20 --think 1s',
     arguments: {
       station: {
-        is: readStation,
+        kind: readStation,
         placeholder: 'name:service:servers[:visits]',
         repeats: true,
-        about: 'a station; with inf servers it is a pure delay',
+        doc: 'a station; with inf servers it is a pure delay',
       },
-      customers: { is: 'count', min: 1, max: CLOSED_CUSTOMERS_MAX, about: 'number of customers' },
-      think: { ...MEAN_TIME, optional: true, about: 'mean time outside all stations between two rounds' },
+      customers: { kind: 'count', min: 1, max: CLOSED_CUSTOMERS_MAX, doc: 'number of customers' },
+      think: { ...MEAN_TIME, optional: true, doc: 'mean time outside all stations between two rounds' },
     },
     compute: ({ station, customers, think }) => {
       distinct(station);
@@ -75,9 +75,9 @@ export const NETWORKS: readonly Definition[] = [
     about: 'customers join the shortest of d random queues, assuming infinitely many queues',
     example: 'power-of-d --arrivals 9/s --service 100ms --choices 2',
     arguments: {
-      arrivals: { ...RATE, about: 'arrival rate at each server (Poisson)' },
-      service: { ...MEAN_TIME, about: MEAN_SERVICE },
-      choices: { is: 'count', min: 1, max: 1000, about: 'number of queues sampled' },
+      arrivals: { ...RATE, doc: 'arrival rate at each server (Poisson)' },
+      service: { ...MEAN_TIME, doc: MEAN_SERVICE },
+      choices: { kind: 'count', min: 1, max: 1000, doc: 'number of queues sampled' },
     },
     compute: (system, quantiles) => powerOfChoices(system, quantiles),
   }),
@@ -87,10 +87,10 @@ export const NETWORKS: readonly Definition[] = [
     about: 'each request is sent to d of k servers; the first copy to finish cancels the others',
     example: 'redundancy-d --arrivals 50/s --service 100ms --servers 10 --copies 2',
     arguments: {
-      arrivals: { ...RATE, about: 'customers per second of the whole system (Poisson)' },
-      service: { ...MEAN_TIME, about: 'mean service time of a copy (exponential)' },
+      arrivals: { ...RATE, doc: 'customers per second of the whole system (Poisson)' },
+      service: { ...MEAN_TIME, doc: 'mean service time of a copy (exponential)' },
       servers: SERVERS,
-      copies: { is: 'count', min: 1, max: COUNT_MAX, about: 'copies of each request' },
+      copies: { kind: 'count', min: 1, max: COUNT_MAX, doc: 'copies of each request' },
     },
     compute: (system) => {
       if (system.copies <= system.servers) return redundancy(system);
@@ -102,9 +102,9 @@ export const NETWORKS: readonly Definition[] = [
     about: 'each request is split over n queues, and completes when all parts have completed',
     example: 'fork-join --arrivals 5/s --service 100ms --branches 2',
     arguments: {
-      arrivals: { ...RATE, about: 'requests per second (Poisson)' },
-      service: { ...MEAN_TIME, about: 'mean service time of a part (exponential)' },
-      branches: { is: 'count', min: 1, max: COUNT_MAX, about: 'number of parts, each with its own queue' },
+      arrivals: { ...RATE, doc: 'requests per second (Poisson)' },
+      service: { ...MEAN_TIME, doc: 'mean service time of a part (exponential)' },
+      branches: { kind: 'count', min: 1, max: COUNT_MAX, doc: 'number of parts, each with its own queue' },
     },
     compute: (system) => forkJoin(system),
   }),
@@ -114,8 +114,8 @@ export const NETWORKS: readonly Definition[] = [
     about: 'latency of the slowest of n independent responses',
     example: "tail --leaves 100 --service 'lognormal(p50=1ms, p99=10ms)'",
     arguments: {
-      leaves: { is: 'count', min: 1, max: COUNT_MAX, about: 'number of responses to wait for' },
-      service: { ...DISTRIBUTION, about: ANY_SERVICE },
+      leaves: { kind: 'count', min: 1, max: COUNT_MAX, doc: 'number of responses to wait for' },
+      service: { ...DISTRIBUTION, doc: ANY_SERVICE },
     },
     compute: (system, quantiles) => tailAtScale(system, quantiles),
   }),
@@ -126,9 +126,9 @@ export const NETWORKS: readonly Definition[] = [
     example: 'usl --measurements throughput.csv',
     arguments: {
       measurements: {
-        is: 'text',
+        kind: 'text',
         placeholder: 'file',
-        about: 'CSV file with columns concurrency,throughput (per second)',
+        doc: 'CSV file with columns concurrency,throughput (per second)',
       },
     },
     compute: ({ measurements }) => usl(readMeasurements(measurements)),
@@ -139,9 +139,9 @@ export const NETWORKS: readonly Definition[] = [
     about: "Little's law: computes the third quantity from any two",
     example: 'little --arrivals 50/s --sojourn 200ms',
     arguments: {
-      arrivals: { ...RATE, optional: true, about: 'customers per second' },
-      inSystem: { is: 'number', min: 0, optional: true, about: 'mean number of customers in the system' },
-      sojourn: { ...MEAN_TIME, optional: true, about: 'mean time in the system' },
+      arrivals: { ...RATE, optional: true, doc: 'customers per second' },
+      inSystem: { kind: 'number', min: 0, optional: true, doc: 'mean number of customers in the system' },
+      sojourn: { ...MEAN_TIME, optional: true, doc: 'mean time in the system' },
     },
     compute: (known) => {
       const given = Object.values(known).filter((value) => value !== undefined);
@@ -157,10 +157,10 @@ function readStation(text: string): Read<ClosedStation> {
     /^([^:]+):([^:]*):([^:]*)(?::([^:]*))?$/,
     'name:service:servers, as in db:20ms:1',
     {
-      name: { is: 'text' },
+      name: { kind: 'text' },
       service: MEAN_TIME,
-      servers: { is: 'count', min: 1, max: 1_000_000, or: 'inf' },
-      visits: { is: 'number', byDefault: '1' },
+      servers: { kind: 'count', min: 1, max: 1_000_000, or: 'inf' },
+      visits: { kind: 'number', default: '1' },
     },
   );
   return andThen(read, (of) => ok({ ...of, servers: of.servers === 'inf' ? Infinity : of.servers }));
@@ -173,13 +173,13 @@ interface Arrivals {
 
 function readArrivals(text: string): Read<Arrivals> {
   return readParts(text, /^([^:]*):([^:]*)$/, 'name:rate, as in web:100/s', {
-    name: { is: 'text' },
+    name: { kind: 'text' },
     rate: RATE,
   });
 }
 
 function readRoute(text: string): Read<Route> {
-  const parts = { from: { is: 'text' }, to: { is: 'text' }, probability: { is: 'ratio' } } as const;
+  const parts = { from: { kind: 'text' }, to: { kind: 'text' }, probability: { kind: 'ratio' } } as const;
   return readParts(text, /^(.+)->(.+):([^:]+)$/, 'from->to:share, as in web->db:0.4', parts);
 }
 

@@ -1,9 +1,9 @@
 /** Parses the options of a theory, and reports all errors together. */
 
 import { Command } from 'commander';
-import { type ArgumentSpec, isRequired } from '../../../language/argument-spec.js';
 import { parseQuantity } from '../../../language/quantity.js';
 import { readValue } from '../../../language/read-value.js';
+import { isRequired, type Setting } from '../../../language/setting.js';
 import { COMMANDER_OUTPUT } from '../../files/terminal.js';
 import { UsageError } from '../exit.js';
 import type { Found } from './catalogue.js';
@@ -38,7 +38,7 @@ export function readOptions(theoryName: string, found: Found, args: readonly str
         problems.push(`${theoryName} implies ${named}, but ${option} is ${texts.join(', ')}`);
       const all = named === undefined ? texts : [named];
       if (isRequired(argument) && all.length === 0) {
-        problems.push(`${option} <${placeholderOf(argument)}> is missing: ${argument.about}`);
+        problems.push(`${option} <${placeholderOf(argument)}> is missing: ${argument.doc}`);
         return [name, undefined];
       }
       return [name, attempt(option, () => readOption(all, argument))];
@@ -56,7 +56,7 @@ export function readOptions(theoryName: string, found: Found, args: readonly str
  * Parses an option. The last value is used, unless the option is repeatable. A thrown `UsageError` does not name the
  * option.
  */
-function readOption(texts: readonly string[], argument: ArgumentSpec): unknown {
+function readOption(texts: readonly string[], argument: Setting): unknown {
   if (texts.length === 0) return undefined;
   const one = (text: string) => {
     const read = readValue(text.trim(), argument);
@@ -70,8 +70,8 @@ function readOption(texts: readonly string[], argument: ArgumentSpec): unknown {
 const PLACEHOLDERS: Readonly<Record<string, string>> = { count: 'n', number: 'x', ratio: 'share' };
 
 /** The placeholder for the value in the help: `rate`, `n`, `fixed|geometric`. */
-export const placeholderOf = ({ is, placeholder, options }: ArgumentSpec): string =>
-  placeholder ?? options?.join('|') ?? PLACEHOLDERS[String(is)] ?? String(is);
+export const placeholderOf = ({ kind, placeholder, options }: Setting): string =>
+  placeholder ?? options?.join('|') ?? PLACEHOLDERS[String(kind)] ?? String(kind);
 
 /** The option for an argument: `--queue-limit` for `queueLimit`. */
 export const optionOf = (name: string): string =>
@@ -92,9 +92,9 @@ function parse(theoryName: string, { definition }: Found, args: readonly string[
   return command.opts();
 }
 
-function declare(command: Command, name: string, argument: ArgumentSpec): void {
+function declare(command: Command, name: string, argument: Setting): void {
   const flags = `${optionOf(name)} <${placeholderOf(argument)}>`;
-  const about = `${argument.about}${isRequired(argument) ? '' : ' (optional)'}${argument.repeats ? ' (repeatable)' : ''}`;
+  const about = `${argument.doc}${isRequired(argument) ? '' : ' (optional)'}${argument.repeats ? ' (repeatable)' : ''}`;
   command.option(flags, about, (text: string, before: string[] | undefined) => [...(before ?? []), text]);
 }
 

@@ -17,9 +17,9 @@ const VERSIONS_MAX = 1000;
 const TRIALS_MAX = 10_000_000;
 
 const quorum = {
-  n: { is: 'count', min: 1, max: REPLICAS_MAX, about: 'N: replicas of each key' },
-  r: { is: 'count', min: 1, max: REPLICAS_MAX, about: 'R: replicas that must respond to a read' },
-  w: { is: 'count', min: 1, max: REPLICAS_MAX, about: 'W: replicas that must have stored a write' },
+  n: { kind: 'count', min: 1, max: REPLICAS_MAX, doc: 'N: replicas of each key' },
+  r: { kind: 'count', min: 1, max: REPLICAS_MAX, doc: 'R: replicas that must respond to a read' },
+  w: { kind: 'count', min: 1, max: REPLICAS_MAX, doc: 'W: replicas that must have stored a write' },
 } as const;
 
 export const QUORUMS: readonly Definition[] = [
@@ -30,44 +30,44 @@ export const QUORUMS: readonly Definition[] = [
     example: "wars --n 3 --r 1 --w 1 --write 'exponential(10ms)' --ack 'exponential(1ms)' --at 10ms",
     arguments: {
       ...quorum,
-      write: { ...DISTRIBUTION, about: 'W: delay from a coordinator until a replica has stored a write' },
-      ack: { ...DISTRIBUTION, about: 'A: delay of the acknowledgement, from a replica to the coordinator' },
+      write: { ...DISTRIBUTION, doc: 'W: delay from a coordinator until a replica has stored a write' },
+      ack: { ...DISTRIBUTION, doc: 'A: delay of the acknowledgement, from a replica to the coordinator' },
       read: {
         ...DISTRIBUTION,
         optional: true,
-        about: 'R: delay of a read on the way to a replica (default: as --ack)',
+        doc: 'R: delay of a read on the way to a replica (default: as --ack)',
       },
       response: {
         ...DISTRIBUTION,
         optional: true,
-        about: 'S: delay of the response to a read (default: as --ack)',
+        doc: 'S: delay of the response to a read (default: as --ack)',
       },
       remote: {
-        is: readSeconds,
+        kind: (text: string) => readSeconds(text),
         placeholder: 'time',
         optional: true,
-        about: 'extra delay for remote replicas; one random replica is local',
+        doc: 'extra delay for remote replicas; one random replica is local',
       },
       at: {
-        is: (name: string) => andThen(readSeconds(name), (after) => ok({ name, after })),
+        kind: (name: string) => andThen(readSeconds(name), (after) => ok({ name, after })),
         placeholder: 'time',
         repeats: true,
         optional: true,
-        about: 'print the share of reads that see a write this long after it was acknowledged',
+        doc: 'print the share of reads that see a write this long after it was acknowledged',
       },
       visibility: {
-        is: readShare,
+        kind: readShare,
         placeholder: 'share',
         repeats: true,
         optional: true,
-        about: 'print how long it takes until this share of reads see a write (default: 99.9%)',
+        doc: 'print how long it takes until this share of reads see a write (default: 99.9%)',
       },
       trials: {
-        is: 'count',
+        kind: 'count',
         min: 1,
         max: TRIALS_MAX,
         optional: true,
-        about: 'number of Monte Carlo trials (default: 1000000)',
+        doc: 'number of Monte Carlo trials (default: 1000000)',
       },
     },
     compute: ({ n, r, w, write, ack, read, response, remote, at, visibility, trials }, quantiles) =>
@@ -93,18 +93,17 @@ export const QUORUMS: readonly Definition[] = [
     arguments: {
       ...quorum,
       k: {
-        is: 'count',
+        kind: 'count',
         min: 1,
         max: VERSIONS_MAX,
         optional: true,
-        about: 'print results for a staleness of up to this many versions (default: 5)',
+        doc: 'print results for a staleness of up to this many versions (default: 5)',
       },
       writes: {
-        is: 'number',
+        kind: 'number',
         min: 0,
         optional: true,
-        about:
-          'number of writes to a key between two reads by one client; used for the probability of monotonic reads',
+        doc: 'number of writes to a key between two reads by one client; used for the probability of monotonic reads',
       },
     },
     compute: ({ n, r, w, k, writes }) => kStalenessTheory({ ...replicated(n, r, w), k: k ?? 5, writes }),
@@ -121,7 +120,7 @@ function replicated(n: number, r: number, w: number) {
 }
 
 function readShare(text: string): Read<number> {
-  return andThen(readValue(text, { is: 'ratio' }), (share) =>
+  return andThen(readValue(text, { kind: 'ratio' }), (share) =>
     share > 0 && share < 1 ? ok(share) : fail(WHOLE, 'a share between 0% and 100%', text),
   );
 }

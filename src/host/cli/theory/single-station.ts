@@ -29,13 +29,13 @@ export const ANY_SERVICE = 'service time: any distribution, or a constant such a
 
 /** Arguments that most theories share. */
 export const MARKOVIAN = {
-  arrivals: { ...RATE, about: ARRIVALS },
-  service: { ...MEAN_TIME, about: MEAN_SERVICE },
+  arrivals: { ...RATE, doc: ARRIVALS },
+  service: { ...MEAN_TIME, doc: MEAN_SERVICE },
 } as const;
 export const MMC = { ...MARKOVIAN, servers: SERVERS } as const;
 export const GENERAL = {
-  arrivals: { ...RATE, about: ARRIVALS },
-  service: { ...DISTRIBUTION, about: ANY_SERVICE },
+  arrivals: { ...RATE, doc: ARRIVALS },
+  service: { ...DISTRIBUTION, doc: ANY_SERVICE },
 } as const;
 
 /** The maximum value of `--capacity`. A larger queue behaves like an unbounded one. */
@@ -43,11 +43,11 @@ const CAPACITY_MAX = 1_000_000;
 const CUSTOMERS_MAX = 1_000_000;
 const BATCH_MAX = 1000;
 const capacity = {
-  is: 'count',
+  kind: 'count',
   min: 1,
   max: CAPACITY_MAX,
   optional: true,
-  about: 'capacity, including customers in service',
+  doc: 'capacity, including customers in service',
 } as const;
 
 export const SINGLE_STATION: readonly Definition[] = [
@@ -67,8 +67,8 @@ export const SINGLE_STATION: readonly Definition[] = [
     about: 'c servers and no queue: customers are lost if all servers are busy',
     example: 'erlang-b --arrivals 10/s --service 1s --servers 15',
     arguments: {
-      arrivals: { ...RATE, about: ARRIVALS },
-      service: { ...MEAN_TIME, about: 'mean service time, any distribution' },
+      arrivals: { ...RATE, doc: ARRIVALS },
+      service: { ...MEAN_TIME, doc: 'mean service time, any distribution' },
       servers: SERVERS,
     },
     compute: lossSystem,
@@ -82,11 +82,11 @@ export const SINGLE_STATION: readonly Definition[] = [
       ...MMC,
       capacity,
       queueLimit: {
-        is: 'count',
+        kind: 'count',
         min: 0,
         max: CAPACITY_MAX,
         optional: true,
-        about: 'maximum number of waiting customers; an alternative to --capacity',
+        doc: 'maximum number of waiting customers; an alternative to --capacity',
       },
     },
     compute: ({ capacity: room, queueLimit, ...station }, quantiles) => {
@@ -119,9 +119,9 @@ export const SINGLE_STATION: readonly Definition[] = [
     about: 'closed loop: N customers that think, wait and are served, repeatedly',
     example: 'M/M/c//N --customers 20 --think 10s --service 1s --servers 2',
     arguments: {
-      customers: { is: 'count', min: 1, max: CUSTOMERS_MAX, about: 'number of customers' },
-      think: { ...MEAN_TIME, about: 'mean time from a response to the next request (exponential)' },
-      service: { ...MEAN_TIME, about: MEAN_SERVICE },
+      customers: { kind: 'count', min: 1, max: CUSTOMERS_MAX, doc: 'number of customers' },
+      think: { ...MEAN_TIME, doc: 'mean time from a response to the next request (exponential)' },
+      service: { ...MEAN_TIME, doc: MEAN_SERVICE },
       servers: SERVERS,
     },
     compute: finiteSource,
@@ -136,7 +136,7 @@ export const SINGLE_STATION: readonly Definition[] = [
       ...MMC,
       queueTimeout: {
         ...MEAN_TIME,
-        about: 'mean time after which a waiting customer abandons (exponential)',
+        doc: 'mean time after which a waiting customer abandons (exponential)',
       },
       capacity,
     },
@@ -149,8 +149,8 @@ export const SINGLE_STATION: readonly Definition[] = [
     about: 'constant service, c servers',
     example: 'M/D/1 --arrivals 9/s --service 100ms',
     arguments: {
-      arrivals: { ...RATE, about: ARRIVALS },
-      service: { ...MEAN_TIME, about: 'service time, constant' },
+      arrivals: { ...RATE, doc: ARRIVALS },
+      service: { ...MEAN_TIME, doc: 'service time, constant' },
       servers: SERVERS,
     },
     compute: mdc,
@@ -171,9 +171,9 @@ export const SINGLE_STATION: readonly Definition[] = [
     arguments: {
       interarrival: {
         ...DISTRIBUTION,
-        about: 'time between arrivals: any distribution, or a constant such as 20ms',
+        doc: 'time between arrivals: any distribution, or a constant such as 20ms',
       },
-      service: { ...MEAN_TIME, about: MEAN_SERVICE },
+      service: { ...MEAN_TIME, doc: MEAN_SERVICE },
     },
     compute: gim1,
   }),
@@ -183,15 +183,15 @@ export const SINGLE_STATION: readonly Definition[] = [
     about: 'customers that arrive in batches',
     example: 'M^X/M/1 --arrivals 2/s --batch 3 --service 100ms',
     arguments: {
-      arrivals: { ...RATE, about: 'batches per second (Poisson)' },
-      batch: { is: 'count', min: 1, max: BATCH_MAX, about: 'size of a batch; its mean if geometric' },
+      arrivals: { ...RATE, doc: 'batches per second (Poisson)' },
+      batch: { kind: 'count', min: 1, max: BATCH_MAX, doc: 'size of a batch; its mean if geometric' },
       sizes: {
-        is: 'name',
+        kind: 'choice',
         options: ['fixed', 'geometric'],
         optional: true,
-        about: 'distribution of the batch size',
+        doc: 'distribution of the batch size',
       },
-      service: { ...MEAN_TIME, about: MEAN_SERVICE },
+      service: { ...MEAN_TIME, doc: MEAN_SERVICE },
     },
     compute: ({ arrivals, batch, sizes, service }, quantiles) =>
       batches(
@@ -210,12 +210,12 @@ export const SINGLE_STATION: readonly Definition[] = [
     example: 'retrial --arrivals 0.5/s --service 1s --retry 5s',
     arguments: {
       ...MARKOVIAN,
-      retry: { ...MEAN_TIME, about: 'mean time between retries (exponential)' },
+      retry: { ...MEAN_TIME, doc: 'mean time between retries (exponential)' },
       orbit: {
-        is: 'name',
+        kind: 'choice',
         options: ['each', 'first'],
         optional: true,
-        about: 'whether each blocked customer retries independently, or only the first in the retry queue',
+        doc: 'whether each blocked customer retries independently, or only the first in the retry queue',
       },
     },
     compute: ({ orbit, ...station }) => retrial({ ...station, orbit: orbit ?? 'each' }),

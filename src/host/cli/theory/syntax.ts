@@ -1,6 +1,5 @@
 /** Parsers for the option values of `foretell theory`: times, distributions, and compound values such as `web:100/s`. */
 import { SERVERS_MAX } from '../../../analysis/stats/theory/erlang.js';
-import type { ArgumentSpecs, ValuesOf } from '../../../language/argument-spec.js';
 import { andThen, readEach } from '../../../language/arguments.js';
 import {
   type Distribution,
@@ -12,6 +11,7 @@ import { fail, ok } from '../../../language/expression.js';
 import type { Read } from '../../../language/problem.js';
 import { parseQuantity } from '../../../language/quantity.js';
 import { readValue } from '../../../language/read-value.js';
+import type { Settings, ValuesOf } from '../../../language/setting.js';
 import { readText } from '../../files/read.js';
 
 /** Maximum size of a file with measurements. */
@@ -22,14 +22,14 @@ export const COUNT_MAX = 10_000_000;
 /** The error position that is used when a value is invalid as a whole. */
 export const WHOLE = { offset: 0 };
 
-export const RATE = { is: 'rate', positive: true } as const;
-export const SERVERS = { is: 'count', min: 1, max: SERVERS_MAX, about: 'number of servers' } as const;
-export const MEAN_TIME = { is: readMeanTime, placeholder: 'time' } as const;
-export const DISTRIBUTION = { is: readDistribution, placeholder: 'distribution' } as const;
+export const RATE = { kind: 'rate', positive: true } as const;
+export const SERVERS = { kind: 'count', min: 1, max: SERVERS_MAX, doc: 'number of servers' } as const;
+export const MEAN_TIME = { kind: readMeanTime, placeholder: 'time' } as const;
+export const DISTRIBUTION = { kind: readDistribution, placeholder: 'distribution' } as const;
 
 /** A time in seconds, possibly 0. */
 export const readSeconds = (text: string, positive = false): Read<number> =>
-  andThen(readValue(text, { is: 'time', positive }), (ns) => ok(ns / 1e9));
+  andThen(readValue(text, { kind: 'time', positive }), (ns) => ok(ns / 1e9));
 
 /** A mean time in seconds. Accepts `3/s` for 1/3 s, which has no exact decimal form. */
 export function readMeanTime(text: string): Read<number> {
@@ -50,7 +50,7 @@ function readDistribution(text: string): Read<Distribution> {
 }
 
 /** Reads a value such as `web:100/s`. `pattern` has a group for each part, in the order of `parts`. */
-export function readParts<const S extends ArgumentSpecs>(
+export function readParts<const S extends Settings>(
   text: string,
   pattern: RegExp,
   expected: string,
@@ -59,7 +59,7 @@ export function readParts<const S extends ArgumentSpecs>(
   const match = pattern.exec(text);
   if (match === null) return fail(WHOLE, expected, text);
   const entries = readEach([...Object.entries(parts).entries()], ([i, [name, spec]]) =>
-    andThen(readValue(match[i + 1] ?? spec.byDefault!, spec, { name }), (value) =>
+    andThen(readValue(match[i + 1] ?? String(spec.default), spec, { name }), (value) =>
       ok([name, value] as const),
     ),
   );

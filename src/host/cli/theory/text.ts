@@ -11,7 +11,7 @@ import {
   formatRatio,
 } from '../../../analysis/format.js';
 import type { Prediction, Theory } from '../../../analysis/stats/theory/prediction.js';
-import { isRequired } from '../../../language/argument-spec.js';
+import { isRequired } from '../../../language/setting.js';
 import { CATALOGUE } from './catalogue.js';
 import { optionOf, placeholderOf } from './options.js';
 

@@ -1,8 +1,10 @@
 /** Lists the parts of a scenario with their parameters, including the parameters that the file leaves at their defaults. */
+
 import { capital } from '../../../../reports/charts/text.js';
 import { edgeName } from '../../../analysis/format.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { printDistribution } from '../../../language/distributions/index.js';
+import { printValue } from '../../../language/print-settings.js';
 import type { AnyModel } from '../../../model/model.js';
 import type { ParamsSpec } from '../../../model/params.js';
 import type { Policy } from '../../../model/policy.js';
@@ -170,13 +172,11 @@ function stepGroups(written: Written, path: string): readonly ParameterGroup[] {
 
 function policyGroups(written: Written, path: string, policy: Partial<Policy>): readonly ParameterGroup[] {
   const property = <K extends keyof Policy>(key: K): Parameter => {
-    const { field, print } = POLICY[key];
-    const { description = '', examples } = field.meta() ?? {};
-    const value = policy[key] === undefined ? '' : String(print(policy[key]));
+    const value = String(printValue(policy[key], POLICY[key]) ?? '');
     return {
       ...parameter(written, `${path}.${key}`, key, value),
-      about: description,
-      examples: Array.isArray(examples) ? examples.map(String) : undefined,
+      about: POLICY[key].doc ?? '',
+      examples: POLICY[key].examples,
     };
   };
   const all = (Object.keys(POLICY) as (keyof Policy)[]).map(property);

@@ -5,10 +5,10 @@
  */
 import { parseDistribution } from '../../../language/distributions/index.js';
 import { type Entry, flowText, type Node } from '../../../language/document.js';
-import type { IssueParams } from '../../../language/field.js';
 import type { Outside } from '../../../language/outside.js';
 import { expectedQuantity, parseQuantity } from '../../../language/quantity.js';
 import { notation, percentNotation } from '../../../language/quantity-format.js';
+import type { Reported } from '../../../language/section.js';
 import {
   createParseContext,
   join,
@@ -113,7 +113,7 @@ function readRoutes(
   groups: Groups,
 ): ParamSetting | undefined {
   const known = namesOf(groups, 'nodes');
-  const refuse = (problem: IssueParams): undefined => {
+  const refuse = (problem: Reported): undefined => {
     context.report(node, path, problem);
   };
   if (node.kind !== 'map') {

@@ -6,8 +6,8 @@ import type { Duration } from '../../../kernel/time.js';
 import type { Variant } from '../../../language/variants.js';
 import type { AdaptiveLimit } from '../../../model/policy.js';
 
-const whole = (byDefault: number) => ({ is: 'count', byDefault: String(byDefault), positive: true }) as const;
-const ratio = (byDefault: string) => ({ is: 'ratio', byDefault, positive: true }) as const;
+const whole = (byDefault: number) => ({ kind: 'count', default: String(byDefault), positive: true }) as const;
+const ratio = (byDefault: string) => ({ kind: 'ratio', default: byDefault, positive: true }) as const;
 const range = (min: number, max: number) => ({ initial: whole(20), min: whole(min), max: whole(max) });
 
 type Range = Pick<AdaptiveLimit, 'initial' | 'min' | 'max'>;
@@ -34,7 +34,7 @@ export const ADAPTIVE_LIMITS: readonly Variant[] = [
     arguments: {
       ...range(20, 200),
       keep: ratio('90%'),
-      slow: { is: 'duration', byDefault: '5s', unlimited: true },
+      slow: { kind: 'duration', default: '5s', unlimited: true },
     },
   },
   {
@@ -59,7 +59,7 @@ export const ADAPTIVE_LIMITS: readonly Variant[] = [
     fit,
     arguments: {
       ...range(20, 200),
-      tolerance: { is: 'number', byDefault: '1.5' },
+      tolerance: { kind: 'number', default: '1.5' },
       headroom: whole(4),
       smoothing: ratio('20%'),
       window: whole(600),

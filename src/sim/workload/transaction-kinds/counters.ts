@@ -42,7 +42,7 @@ export const incrementAll: TransactionKeyword<IncrementAll> = {
   about:
     'Adds one to every row of a counter that has the given number of rows. If there are as many rows as shards, it writes to every shard.',
   example: 'increment-all(3)',
-  arguments: { rows: { is: 'count', positive: true } },
+  arguments: { rows: { kind: 'count', positive: true } },
   data: () => 'numbers',
   misfit: ({ rows }) => tooLong(rows),
   draw({ rows }, source) {
@@ -58,7 +58,7 @@ export const reserve: TransactionKeyword<Reserve> = {
     'Reserves one unit of an item, or is declined if the item is sold out. It sums the sales in all rows of the item and increments one row. Write skew is therefore possible if `rows` is above 1. The argument `by` works as for `transfer`.',
   example: 'reserve(5000, by=add)',
   arguments: {
-    stock: { is: 'count', positive: true },
+    stock: { kind: 'count', positive: true },
     rows: countParameter(1),
     by: updateMethodParameter('read-write'),
   },

@@ -40,10 +40,10 @@ const OPERATIONS_MAX = 10_000;
 const DRAWS_MAX = 8;
 
 export const countParameter = (byDefault: number) =>
-  ({ is: 'count', positive: true, byDefault: `${byDefault}` }) as const;
+  ({ kind: 'count', positive: true, default: `${byDefault}` }) as const;
 export const updateMethodParameter = (byDefault: UpdateMethod) =>
-  ({ is: 'name', options: ['read-write', 'for-update', 'add'], byDefault }) as const;
-export const forUpdate = { is: 'flag', byDefault: 'false' } as const;
+  ({ kind: 'choice', options: ['read-write', 'for-update', 'add'], default: byDefault }) as const;
+export const forUpdate = { kind: 'flag', default: 'false' } as const;
 
 export const tooLong = (count: number): string | undefined =>
   count > OPERATIONS_MAX ? `at most ${OPERATIONS_MAX} keys in a transaction` : undefined;

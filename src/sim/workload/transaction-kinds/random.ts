@@ -18,7 +18,7 @@ const random = (name: Random['kind'], write: 'append' | 'w', about: string): Tra
   name,
   about,
   example: `${name}(6, reads=80%)`,
-  arguments: { length: countParameter(4), reads: { is: 'ratio', byDefault: '50%' }, forUpdate },
+  arguments: { length: countParameter(4), reads: { kind: 'ratio', default: '50%' }, forUpdate },
   data: () => (write === 'w' ? 'registers' : 'lists'),
   misfit: ({ length }) => tooLong(length),
   draw(kind, source) {

@@ -1,0 +1,153 @@
+/** The keys of a node group. */
+
+import { isZero } from '../../language/distributions/index.js';
+import { distribution } from '../../language/distributions/setting.js';
+import { ruled, settings } from '../../language/setting.js';
+import { type Change, change } from '../../model/change.js';
+import { DEFECTS } from '../../sim/deployments/defects.js';
+import { LIFECYCLE } from '../../sim/deployments/lifecycle.js';
+import { POD } from '../../sim/pods/resources.js';
+import { CONNECTIONS } from '../../sim/world/server-connections.js';
+import { PLACEMENT_OF_NODES } from '../places/keys.js';
+import { PRICES } from '../price.js';
+import { NEVER } from './never.js';
+import { byName, compiling, listOf, ref, sizes, TOTAL_MAX } from './shared.js';
+
+const DISK = settings({
+  sync: {
+    ...distribution('duration', 'How long one sync takes.'),
+    default: '1ms',
+    changes: [change.work()],
+    noun: 'disk sync time',
+    compiles: true,
+  },
+  onCrash: {
+    kind: 'choice',
+    options: ['lose', 'tear'],
+    default: 'tear',
+    compiles: true,
+    doc: 'What a crash does to unsynced writes. With lose, all are lost. With tear, a random prefix of them survives.',
+  },
+});
+
+const BETTER_CLOCKS: Change = { role: 'environment', to: 'less', against: ['safety'] };
+
+const CLOCK = settings({
+  offset: {
+    ...distribution(
+      'duration',
+      'How far each node’s clock is ahead or behind. It is sampled once per node, with a random sign.',
+    ),
+    default: '0s',
+    changes: [BETTER_CLOCKS],
+    noun: 'clock offset',
+    compiles: isZero,
+  },
+  drift: {
+    ...distribution(
+      'ratio',
+      'How much each node’s clock runs fast or slow. It is sampled once per node, with a random sign.',
+    ),
+    default: '0%',
+    changes: [BETTER_CLOCKS],
+    noun: 'clock drift',
+    compiles: isZero,
+  },
+});
+
+/** The keys of `bandwidth`, if it is a mapping. */
+export const BANDWIDTH = settings({
+  in: { kind: 'bandwidth', positive: true, optional: true, doc: 'The bandwidth at which a node receives.' },
+  out: { kind: 'bandwidth', positive: true, optional: true, doc: 'The bandwidth at which a node sends.' },
+});
+
+/** The keys of an entry under `versions`. */
+export const VERSION = settings({
+  params: {
+    ...ruled('The parameters that differ from those of the group.', { type: 'object' }),
+    compiles: (params: object) => Object.keys(params).length === 0,
+  },
+  ...DEFECTS,
+});
+
+export const NODE = settings({
+  model: {
+    kind: 'text',
+    expected: 'the name of a model, such as consensus/raft',
+    optional: true,
+    compiles: true,
+    doc: 'The model that the nodes run: the name of a model, or a file with a custom model, such as ./register.mjs.',
+  },
+  code: {
+    kind: 'text',
+    expected: 'the path of a program, such as ./src/server.ts',
+    optional: true,
+    doc: 'A TypeScript or JavaScript file that the nodes run in place of a model, such as ./src/server.ts. It exports a fetch handler.',
+  },
+  env: ruled('The environment variables of a program.', {
+    type: 'object',
+    additionalProperties: { anyOf: [{ type: 'string' }, { type: 'number' }, { type: 'boolean' }] },
+  }),
+  files: ruled(
+    'The files and folders that a program can read, such as [./.env, ./migrations], or the contents of files by their paths.',
+    { anyOf: [{ type: 'string' }, listOf({ type: 'string' }), { type: 'object' }] },
+  ),
+  count: {
+    kind: 'count',
+    min: 0,
+    max: TOTAL_MAX.nodes,
+    default: 1,
+    compiles: true,
+    doc: 'The number of nodes (instances, pods or replicas) in the group. For a group that changes size, it is the initial number, and may be 0.',
+  },
+  placement: PLACEMENT_OF_NODES,
+  params: compiling('Parameters of the model.', { type: 'object' }),
+  ...POD,
+  bandwidth: ruled(
+    'The bandwidth of the network card (NIC) of each node, such as 1Gbps, or { in: 10Gbps, out: 1Gbps }. All transfers in one direction share it fairly. The default is unlimited.',
+    (schemaOf) => ({
+      ...schemaOf({ kind: 'mapping', keys: BANDWIDTH }),
+      title: 'a bandwidth, or a mapping with in and out',
+      type: ['string', 'number', 'object'],
+    }),
+  ),
+  requestSize: sizes(
+    'The size of the requests that the group receives, and of the values that it stores. The default is the size of the request for which the call is made. A single size skips reads, unless one list of steps serves all operations.',
+  ),
+  responseSize: sizes(
+    'The size of the successful responses of the group. The default is the size that the clients state, or else that of the data which the group holds or has fetched. A single size skips writes, unless one list of steps serves all operations.',
+  ),
+  calls: compiling('The call policy for each node group that these nodes call.', byName(ref('policy'))),
+  connections: {
+    kind: 'mapping',
+    keys: CONNECTIONS,
+    optional: true,
+    doc: 'How the nodes treat the connections and sessions of their callers.',
+  },
+  disk: {
+    kind: 'mapping',
+    keys: DISK,
+    compiles: true,
+    doc: 'The sync latency and crash behaviour of the nodes’ disks.',
+  },
+  clock: { kind: 'mapping', keys: CLOCK, compiles: true, doc: 'The offset and drift of the nodes’ clocks.' },
+  lifecycle: {
+    kind: 'mapping',
+    keys: LIFECYCLE,
+    optional: true,
+    compiles: true,
+    doc: 'How nodes start and stop in a group that changes size, or that has `runtime.memory`. An orchestrator then lists the ready nodes, so callers and balancers stop using a crashed node after `discovery`, even without health checks.',
+  },
+  versions: compiling(
+    'The versions that a rollout can release. The nodes run v1 when the run begins.',
+    (schemaOf) => byName(schemaOf({ kind: 'mapping', keys: VERSION })),
+  ),
+  price: {
+    kind: 'mapping',
+    keys: PRICES,
+    optional: true,
+    compiles: true,
+    doc: 'The prices from which the cost of the group is computed.',
+  },
+  never: NEVER,
+});
