@@ -31,7 +31,6 @@ export { andThen, quantityOf } from './language/arguments.js';
 export { plainKeyword } from './language/distributions/keyword.js';
 export type { Distribution } from './language/distributions/types.js';
 export { type Cursor, fail, ok, readExpression } from './language/expression.js';
-export { byDefault, field } from './language/field.js';
 export type { Keys } from './language/keys/index.js';
 export type { KeyBand } from './language/keys/key-choice.js';
 export type { Read } from './language/problem.js';
