@@ -67,9 +67,9 @@ export {
   text,
 } from './analysis/results/definition.js';
 export { warningText } from './analysis/warnings.js';
-export { afterName } from './experiment/evaluate/statistics/measures.js';
 export { changeOf } from './experiment/run/constant-load.js';
-export { queuesBefore } from './experiment/run/hazards/messages.js';
+export { queuesBefore } from './experiment/verdict/hazards/messages.js';
+export { afterName } from './experiment/verdict/statistics/measures.js';
 export { cached } from './kernel/cached.js';
 export { greatest, put, sumOf } from './kernel/collect.js';
 export { drawFrom, hashOf, mix } from './kernel/hash.js';

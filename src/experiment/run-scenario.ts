@@ -5,7 +5,7 @@ import type { ReportData, Result } from '../analysis/results/result.js';
 import { UsageError } from '../kernel/thrown.js';
 import { type Instant, SECOND } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
-import type { Setting } from '../scenario/settings.js';
+import type { Override } from '../scenario/settings.js';
 import { codeOf, type LoadedScenario, type Models, type ScenarioFile } from '../scenario/source.js';
 import { createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
 import { prepareCause } from './explain/cause.js';
@@ -33,7 +33,7 @@ import { type Collector, runProcedure, runVariant } from './verdict/variants.js'
 import { type Decision, decide } from './verdict/verdict.js';
 
 export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'follow' | 'report'> {
-  readonly settings?: readonly Setting[];
+  readonly settings?: readonly Override[];
   readonly sensitivity?: boolean;
   /** The least number of runs if the stopping rule decides it. One run can show a failure, but no intervals. */
   readonly runsMin?: number;

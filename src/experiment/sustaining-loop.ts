@@ -1,7 +1,7 @@
 /** Names the loop that sustains a collapse, and its remedies, by the search that `foretell run` uses after a failure. */
 
 import type { Advised } from '../analysis/results/advice.js';
-import type { Setting } from '../scenario/settings.js';
+import type { Override } from '../scenario/settings.js';
 import type { LoadedScenario, ScenarioFile } from '../scenario/source.js';
 import { examine } from './collapse/examine.js';
 import { type Trial, withTrial } from './collapse/trial.js';
@@ -28,7 +28,7 @@ function outlasting(trial: Trial, { scenario }: Pick<LoadedScenario, 'scenario'>
 export async function loopOf(lab: Laboratory, trial: Trial): Promise<Advised | undefined> {
   const { runner, load } = lab;
   const settings = lab.settingsAt(load);
-  const loadAgain = (all: readonly Setting[]): LoadedScenario => {
+  const loadAgain = (all: readonly Override[]): LoadedScenario => {
     const design = lab.designAt(load, all.slice(settings.length));
     // A trial has its own times, which a verdict must not change.
     return {
@@ -42,7 +42,7 @@ export async function loopOf(lab: Laboratory, trial: Trial): Promise<Advised | u
   const { advice = [], diagnosis } = (
     await withAdvice(ran.report, { source, settings, shown: ran.scenario }, runner, undefined, breaksLoop)
   ).result;
-  const survives = async (changes: readonly Setting[]) => {
+  const survives = async (changes: readonly Override[]) => {
     const design = lab.designAt(load, changes);
     for (const each of allTrialsOf(design)) {
       const found = await lab.run(design, examine(design, each));

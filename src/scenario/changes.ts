@@ -1,6 +1,6 @@
 /** Which paths of a scenario file the user and the experiments change. */
 import { type Entry, entriesIn, type Node } from '../language/document.js';
-import type { Setting } from './settings.js';
+import type { Override } from './settings.js';
 
 /** The paths that something changes after the file was written. */
 export interface Changes {
@@ -24,7 +24,7 @@ export interface Ignored {
 /** Finds the changed paths. `roots` holds the document before and after the settings. `edited` were changed in its text. */
 export function changesIn(
   roots: readonly Node[],
-  settings: readonly Setting[],
+  settings: readonly Override[],
   edited: readonly string[],
   declaredPath: (path: string) => string,
 ): Changes {

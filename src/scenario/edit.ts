@@ -1,10 +1,10 @@
 /** Changes the text of a scenario file. Text that is not valid YAML stays as it is. */
 import { isCollection, parseDocument, stringify } from 'yaml';
 import { type Node, readDocument } from '../language/document.js';
-import { applySettings, inheritedList, nodeIn, type Setting } from './settings.js';
+import { applySettings, inheritedList, nodeIn, type Override } from './settings.js';
 
 /** Applies the settings to the text, and drops comments and `sweep`. Without settings, returns the text unchanged. */
-export function rewritten(text: string, settings: readonly Setting[]): string {
+export function rewritten(text: string, settings: readonly Override[]): string {
   const read = readDocument(text);
   if (!read.ok || settings.length === 0) return text;
   const { root } = applySettings(read.root, settings, text.length);
@@ -28,7 +28,7 @@ export function dataOf(node: Node): unknown {
  * Sets a value, and adds its key and any missing parent keys. Comments and layout are preserved, unless the old
  * value is a scalar that spans several lines.
  */
-export function withValue(text: string, setting: Setting): string {
+export function withValue(text: string, setting: Override): string {
   const { path, value } = setting;
   const read = readDocument(text);
   const inherited = read.ok ? inheritedList(read.root, path) : undefined;

@@ -49,9 +49,9 @@ import type { Family, Hunting, Scenario } from './scenario.js';
 import {
   applySettings,
   groupPathHints,
+  type Override,
   type Placed,
   put,
-  type Setting,
   settingText,
   textIn,
 } from './settings.js';
@@ -70,7 +70,7 @@ export interface ParseOptions {
   /** The chart names that are valid under `report:`. If omitted, any name is valid. */
   readonly charts?: readonly string[];
   /** Settings to apply to the document before it is read. If there are any, the file's own `sweep` is ignored. */
-  readonly settings?: readonly Setting[];
+  readonly settings?: readonly Override[];
   /**
    * Paths that the caller has changed in the text. It is not an error if these changes leave another setting without
    * effect.

@@ -16,7 +16,7 @@ import { didYouMean, oneOf } from '../language/suggest.js';
 import { chosenAlternative } from './alternatives.js';
 import { type Copies, copiesIn } from './places/stacks.js';
 
-export interface Setting {
+export interface Override {
   /** A path such as `nodes.server.params.servers`. List indices start at 0: `faults.0.for` or `faults[0].for`. */
   readonly path: string;
   /** The value, written as in a scenario file. */
@@ -44,7 +44,7 @@ export interface Applied {
   readonly problems: readonly SettingProblem[];
   readonly placed: readonly Placed[];
   /** The stated settings that a later stated setting replaces with another value. */
-  readonly replaced: readonly { readonly setting: Setting; readonly by: Setting }[];
+  readonly replaced: readonly { readonly setting: Override; readonly by: Override }[];
 }
 
 /** Maximum number of settings. */
@@ -52,16 +52,16 @@ const MOST_SETTINGS = 1000;
 const SECTIONS_OF_GROUPS: readonly string[] = ['nodes', 'clients'];
 
 /** Formats the setting as it appears on the command line. */
-export const settingText = ({ path, value, before = '--set ', literal = false }: Setting): string =>
+export const settingText = ({ path, value, before = '--set ', literal = false }: Override): string =>
   literal ? `${before}${value}` : `${before}${path}=${value}`;
 
 /** Applies the settings in order. `length` is the length of the file's text, where the offsets of settings begin. */
-export function applySettings(root: Node, settings: readonly Setting[], length: number): Applied {
+export function applySettings(root: Node, settings: readonly Override[], length: number): Applied {
   const problems: SettingProblem[] = [];
   const placed: Placed[] = [];
   let offset = length + 1;
   let changed = root;
-  const stated: Setting[] = [];
+  const stated: Override[] = [];
   const replaced: Applied['replaced'][number][] = [];
   for (const setting of settings.slice(0, MOST_SETTINGS)) {
     const text = settingText(setting);
@@ -85,13 +85,13 @@ export function applySettings(root: Node, settings: readonly Setting[], length: 
 }
 
 /** Whether `later`, which turns `before` into `after`, discards the single value that `earlier` has set. */
-const replaces = (later: Setting, earlier: Setting, before: Node, after: Node): boolean =>
+const replaces = (later: Override, earlier: Override, before: Node, after: Node): boolean =>
   nodeIn(before, earlier.path)?.kind === 'scalar' &&
   nodeIn(before, earlier.path)?.offset !== nodeIn(after, earlier.path)?.offset &&
   later.value !== earlier.value;
 
 /** Parses a setting's value as a YAML document that starts at `offset`. Returns the problems if it is invalid. */
-function readValue({ path, value }: Setting, offset: number): Node | SettingProblem[] {
+function readValue({ path, value }: Override, offset: number): Node | SettingProblem[] {
   if (value.trim() === '')
     return [{ path, offset, expected: 'a value', received: 'nothing', hint: undefined }];
   const document = readDocument(value);
@@ -179,8 +179,8 @@ export const groupPathHints = (root: Node): Record<string, string> =>
   );
 
 /** Every scalar value of a file after these settings, in the order of the file. */
-export function valuesIn(text: string, settings: readonly Setting[]): readonly Setting[] {
-  const below = (node: Node, keys: readonly (string | number)[]): readonly Setting[] => {
+export function valuesIn(text: string, settings: readonly Override[]): readonly Override[] {
+  const below = (node: Node, keys: readonly (string | number)[]): readonly Override[] => {
     if (node.kind === 'scalar') return [{ path: keys.join('.'), value: node.text }];
     if (node.kind === 'list') return node.items.flatMap((item, i) => below(item, [...keys, i]));
     return node.entries.flatMap(({ key, value }) => below(value, [...keys, key]));
@@ -190,13 +190,13 @@ export function valuesIn(text: string, settings: readonly Setting[]): readonly S
 }
 
 /** The copies of the file's stacks after these settings. */
-export function copiesAfter(text: string, settings: readonly Setting[]): Copies {
+export function copiesAfter(text: string, settings: readonly Override[]): Copies {
   const document = readDocument(text);
   return document.ok ? copiesIn(applySettings(document.root, settings, text.length).root) : new Map();
 }
 
 /** Adds the values that the copies of stacks inherit. */
-export function withInherited(values: readonly Setting[], copies: Copies): readonly Setting[] {
+export function withInherited(values: readonly Override[], copies: Copies): readonly Override[] {
   const stated = new Set(values.map(({ path }) => path));
   const inherited = values.flatMap(({ path, value }) => {
     const [section = '', group, ...rest] = path.split('.');

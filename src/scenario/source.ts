@@ -7,7 +7,7 @@ import type { Ignored } from './changes.js';
 import type { Copies } from './places/stacks.js';
 import type { SweptPath } from './read/sweep.js';
 import type { Family, Hunting, Scenario } from './scenario.js';
-import type { Setting } from './settings.js';
+import type { Override } from './settings.js';
 
 /** Models by the names that scenarios use. */
 export type Models = ReadonlyMap<string, AnyModel>;
@@ -54,19 +54,19 @@ export interface LoadedScenario {
 export interface ScenarioFile {
   readonly file: string;
   /** Throws a `UsageError` with all problems of the file and the settings. */
-  load(settings?: readonly Setting[]): Promise<LoadedScenario>;
+  load(settings?: readonly Override[]): Promise<LoadedScenario>;
   /** Like `load`, but synchronous. All required models must have been loaded before. */
-  loadAgain(settings: readonly Setting[]): LoadedScenario;
+  loadAgain(settings: readonly Override[]): LoadedScenario;
   /** Like `load`, but synchronous and with the caller's models. */
-  loadWith(models: Models, settings: readonly Setting[], families: readonly Family[]): LoadedScenario;
+  loadWith(models: Models, settings: readonly Override[], families: readonly Family[]): LoadedScenario;
   /** The modules of the models that the scenario names. */
-  modelFiles(settings: readonly Setting[]): ModelFiles;
+  modelFiles(settings: readonly Override[]): ModelFiles;
   /** The value at a path of the file as text; `undefined` if there is none. */
   valueAt(path: string): string | undefined;
   /** Every scalar value with its path, after these settings. */
-  values(settings: readonly Setting[]): readonly Setting[];
+  values(settings: readonly Override[]): readonly Override[];
   /** The copies of the stacks, after these settings. */
-  copies(settings: readonly Setting[]): Copies;
+  copies(settings: readonly Override[]): Copies;
   /** Texts of everything that was loaded: the file, its data files and the user's modules, by path. */
   sources(): readonly (readonly [path: string, text: string])[];
 }
@@ -79,7 +79,7 @@ export interface PackedFile {
 }
 
 /** Whether the file is valid with these settings. */
-export function accepts(source: Pick<ScenarioFile, 'loadAgain'>, settings: readonly Setting[]): boolean {
+export function accepts(source: Pick<ScenarioFile, 'loadAgain'>, settings: readonly Override[]): boolean {
   try {
     source.loadAgain(settings);
     return true;

@@ -9,7 +9,7 @@ import { settingsOf, sweptOf } from '../../src/host/cli/settings.js';
 import { variedOf } from '../../src/host/cli/sizing.js';
 import { openScenario } from '../../src/host/files/scenario-file.js';
 import { UsageError } from '../../src/kernel/thrown.js';
-import type { Setting } from '../../src/scenario/settings.js';
+import type { Override } from '../../src/scenario/settings.js';
 import { models } from '../support/small-scenario.js';
 
 const THREADS = 'nodes.api.params.threads';
@@ -24,7 +24,7 @@ clients: { users: { target: api, arrivals: constant(10/s) } }
 ${rest}`;
 
 /** The paths of the errors and of the warnings. */
-function outcomeOf(text: string, stated: readonly string[], searched: readonly Setting[] = []) {
+function outcomeOf(text: string, stated: readonly string[], searched: readonly Override[] = []) {
   const settings = [...settingsOf(stated), ...searched];
   const read = parseScenario(text, { file: 'a.yaml', models, settings });
   if (!read.ok) return { refused: read.problems.map(({ path }) => path) };

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { unknownNotes } from '../../src/experiment/explain/uncertainty/notes.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import { printScenario } from '../../src/scenario/print.js';
-import type { Setting } from '../../src/scenario/settings.js';
+import type { Override } from '../../src/scenario/settings.js';
 import { models } from '../support/small-scenario.js';
 import { imported } from './imported.js';
 
@@ -13,10 +13,10 @@ kind: Deployment
 metadata: { name: api }
 spec: { template: { spec: { containers: [{ resources: { limits: { cpu: 200m } } }] } } }`);
 
-const parse = (changed: string, settings: Setting[] = []) =>
+const parse = (changed: string, settings: Override[] = []) =>
   parseScenario(changed, { file: 'a.yaml', models, settings });
 
-function guessedIn(changed: string, settings?: Setting[]) {
+function guessedIn(changed: string, settings?: Override[]) {
   const read = parse(changed, settings);
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   return read.scenario.guesses?.map(({ setting }) => setting);

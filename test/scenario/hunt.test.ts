@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../src/host/builtin.js';
 import { formatProblems } from '../../src/scenario/format-problems.js';
-import type { Setting } from '../../src/scenario/settings.js';
+import type { Override } from '../../src/scenario/settings.js';
 import { FAULTS } from '../../src/sim/faults/index.js';
 import { MS, S } from '../support/scenario.js';
 import { models } from './models.js';
@@ -23,10 +23,10 @@ faults:
   - { at: 5s, for: 2s, crash: db/3 }
 `;
 
-const parse = (text: string, settings: readonly Setting[] = []) =>
+const parse = (text: string, settings: readonly Override[] = []) =>
   parseScenario(text, { file: 'hunt.yaml', models, settings });
 
-function read(yaml: string, settings: readonly Setting[] = []) {
+function read(yaml: string, settings: readonly Override[] = []) {
   const text = `${FILE}${yaml}`;
   const parsed = parse(text, settings);
   if (!parsed.ok) throw new Error(formatProblems(parsed.problems, text));

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { parseScenario } from '../../src/host/builtin.js';
 import { formatProblems } from '../../src/scenario/format-problems.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
-import type { Setting } from '../../src/scenario/settings.js';
+import type { Override } from '../../src/scenario/settings.js';
 import { models } from './models.js';
 
 const FILE = `
@@ -22,16 +22,16 @@ faults:
 expect: [ availability(app) > 50% ]
 `;
 
-const parse = (settings: readonly Setting[], text = FILE) =>
+const parse = (settings: readonly Override[], text = FILE) =>
   parseScenario(text, { file: 'base.yaml', models, settings });
 
-function read(settings: readonly Setting[], text = FILE): Scenario {
+function read(settings: readonly Override[], text = FILE): Scenario {
   const parsed = parse(settings, text);
   if (!parsed.ok) throw new Error(formatProblems(parsed.problems, text));
   return parsed.scenario;
 }
 
-const set = (path: string, value: string): Setting => ({ path, value });
+const set = (path: string, value: string): Override => ({ path, value });
 
 test.each([
   ['nodes.db.count', '5', FILE.replace('count: 3', 'count: 5')],
@@ -61,12 +61,12 @@ test('later settings apply on top of earlier ones', () => {
 });
 
 test('a literal is a string, whatever it looks like', () => {
-  const literal: Setting = { path: 'question', value: '3: [', literal: true };
+  const literal: Override = { path: 'question', value: '3: [', literal: true };
   expect(read([literal]).question).toBe('3: [');
 });
 
 /** Common mistakes in settings. */
-const WRONG: readonly (readonly Setting[])[] = [
+const WRONG: readonly (readonly Override[])[] = [
   [set('clients.app.arrivals', 'poison(3/s)')],
   [set('clients.ap.arrivals', 'poisson(3/s)')],
   [set('nodes.srv.count', '3')],
@@ -204,7 +204,7 @@ test('errors under the sweep key are reported at their position', async () => {
 
 test('a setting adds a whole group, and null removes one', () => {
   const added = [set('nodes.other', '{ model: consensus/raft }')];
-  const namesAfter = (settings: readonly Setting[]) => read(settings).nodes.map(({ name }) => name);
+  const namesAfter = (settings: readonly Override[]) => read(settings).nodes.map(({ name }) => name);
   expect(namesAfter(added)).toEqual(['db', 'other']);
   expect(namesAfter([...added, set('nodes.other', 'null')])).toEqual(['db']);
   // A misspelt name, and the removal of a group that is in use, remain errors.

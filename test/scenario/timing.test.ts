@@ -10,7 +10,7 @@ import { withHuntDefaults } from '../../src/scenario/defaults/apply.js';
 import { withFault, withFaultTime } from '../../src/scenario/edit.js';
 import { printScenario } from '../../src/scenario/print.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
-import type { Setting } from '../../src/scenario/settings.js';
+import type { Override } from '../../src/scenario/settings.js';
 import { effort } from '../support/effort.js';
 import { models } from '../support/small-scenario.js';
 
@@ -19,10 +19,10 @@ nodes: { api: { model: service, params: { operations: [ wait 5ms ] } } }
 clients: { users: { target: api, ${load} } }
 faults: [${faults}]`;
 
-const parse = (text: string, settings: readonly Setting[] = []) =>
+const parse = (text: string, settings: readonly Override[] = []) =>
   parseScenario(text, { file: 'a.yaml', models, settings });
 
-function read(text: string, settings?: readonly Setting[]): Scenario {
+function read(text: string, settings?: readonly Override[]): Scenario {
   const parsed = parse(text, settings);
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   return parsed.scenario;

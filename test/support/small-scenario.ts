@@ -8,7 +8,7 @@ import { runOne } from '../../src/experiment/run-one.js';
 import { createPointRuns } from '../../src/experiment/search/sweep/point.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import type { AnyModel } from '../../src/model/index.js';
-import type { Setting } from '../../src/scenario/settings.js';
+import type { Override } from '../../src/scenario/settings.js';
 import { chartNames } from './charts.js';
 
 export const FOLDER = new URL('../../scenarios/', import.meta.url);
@@ -94,7 +94,7 @@ const SMALLER: Readonly<Record<string, Settings>> = {
 
 export function load(file: string, settings: Settings = {}) {
   const all: Settings = { ...SMALLER[file], ...settings };
-  const set = Object.entries(all).map(([path, value]): Setting => ({ path, value }));
+  const set = Object.entries(all).map(([path, value]): Override => ({ path, value }));
   return parseScenario(textOf(file), {
     file,
     models,

@@ -19,7 +19,7 @@ import { mean } from '../../language/distributions/index.js';
 import { durationNotation } from '../../language/quantity-format.js';
 import type { Indicator } from '../../scenario/recurring.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { Setting } from '../../scenario/settings.js';
+import type { Override } from '../../scenario/settings.js';
 import type { Recurring } from '../../scenario/stated-times.js';
 import { DURATION_MAX } from '../../scenario/timing.js';
 import { faultList, isInstant, occurrencesOf } from '../../sim/faults/index.js';
@@ -245,7 +245,7 @@ function replaySettings(
   faults: EpisodePlan<unknown>['faults'],
   repairedAt: Instant,
   end: Instant,
-): Setting[] {
+): Override[] {
   const rounded = (ns: number, unit: number) => unit * Math.ceil(ns / unit);
   const timed = faults.map(({ at, action }) => ({
     at,

@@ -11,7 +11,7 @@ import { printArrivals } from '../../language/arrivals/index.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import { indicatorsOf } from '../../scenario/recurring.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { Setting } from '../../scenario/settings.js';
+import type { Override } from '../../scenario/settings.js';
 import { runningNodes } from '../../sim/world/selector.js';
 import { mayResize } from '../run/constant-load.js';
 import type { Episodes } from '../run/episodes.js';
@@ -141,7 +141,7 @@ const scaledTo = ({ scenario, models, options }: Pick<Calm, 'scenario' | 'models
 interface LoadOfDay extends Pick<Scenario, 'clients'> {
   readonly time: number;
   readonly weight: number;
-  readonly settings: readonly Setting[];
+  readonly settings: readonly Override[];
 }
 
 /** The minutes of a day, ordered by falling load, are cut here. Every seed thus tests the two busiest hours. */

@@ -4,7 +4,7 @@ import type { Advised } from '../../analysis/results/advice.js';
 import type { HuntResult } from '../../analysis/results/hunt.js';
 import { greatest, put } from '../../kernel/collect.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { Setting } from '../../scenario/settings.js';
+import type { Override } from '../../scenario/settings.js';
 import { ifMistake, type ScenarioFile } from '../../scenario/source.js';
 import { effectOf, isSafety, type ShortHunt } from '../explain/interventions/advise.js';
 import { type Bench, createBench, freshSeeds } from '../explain/interventions/bench.js';
@@ -49,12 +49,12 @@ export const shortHuntOf =
     const loaded = bench.load([])!;
     const hunter = { file: design.source.file, loaded, runner, eventsMax: SHORT_HUNT_EVENTS, runs: 0 };
     const expect = scenario.expect.filter(isSafety);
-    const designWith = (changes: readonly Setting[]) => ({ ...bench.load(changes)!.scenario, seed, expect });
+    const designWith = (changes: readonly Override[]) => ({ ...bench.load(changes)!.scenario, seed, expect });
     // The failure occurred with the ordinary defaults, so its variations treat them as stated.
-    const failingWith = (changes: readonly Setting[]) => ({ ...designWith(changes), unstated: [] });
+    const failingWith = (changes: readonly Override[]) => ({ ...designWith(changes), unstated: [] });
     // The file's faults are tested by the variations. Together with random ones, they could exceed what the models tolerate.
-    const calmWith = (changes: readonly Setting[]) => [{ ...designWith(changes), faults: [] }];
-    const randomWith = (changes: readonly Setting[], count: number) => {
+    const calmWith = (changes: readonly Override[]) => [{ ...designWith(changes), faults: [] }];
+    const randomWith = (changes: readonly Override[], count: number) => {
       const { hunting, models } = bench.load(changes)!;
       const cases = createCases(calmWith(changes), { ...hunting, vary: [], progress: undefined }, models);
       return withSeeds(cases, seedsFrom('confirm', count));
@@ -125,7 +125,7 @@ export async function adviseHunt(
   let variants = 0;
   // The trial runs of a variant take as long as dozens of its cases.
   const probed = new Map<string, Promise<Cases>>();
-  const casesWith = (changes: readonly Setting[]) => {
+  const casesWith = (changes: readonly Override[]) => {
     const settings = [...request.settings, ...changes];
     const key = JSON.stringify(changes);
     return (
@@ -202,7 +202,7 @@ function testOf(
   const { probeResults } = original;
   const costsOf = safeguardsOf(hunter, bench, failing);
   let baseline: Baseline | undefined;
-  return async (changes: readonly Setting[], cases: Cases) => {
+  return async (changes: readonly Override[], cases: Cases) => {
     baseline ??= {
       runsPerFailure: seeds.done / rarest.length,
       variations: await runSeries(hunter, variedCases(failing, hunter), Infinity),

@@ -5,7 +5,7 @@ import type { HuntResult, Minimal } from '../../analysis/results/hunt.js';
 import { quoted, withShortArguments } from '../../kernel/text.js';
 import { UsageError } from '../../kernel/thrown.js';
 import type { Hunting, Scenario } from '../../scenario/scenario.js';
-import type { Setting } from '../../scenario/settings.js';
+import type { Override } from '../../scenario/settings.js';
 import type { LoadedScenario, Models, ScenarioFile } from '../../scenario/source.js';
 import type { Point, RunOptions } from '../run/job.js';
 import { type Job, type Runner, runAll } from '../run/runs.js';
@@ -31,7 +31,7 @@ export interface HuntRequest extends Partial<Pick<Hunting, 'faults' | 'progress'
   /** Every condition that a model declares must be reached. */
   readonly require?: boolean;
   readonly shard?: Shard;
-  readonly settings: readonly Setting[];
+  readonly settings: readonly Override[];
   readonly resume?: boolean;
 }
 
@@ -224,15 +224,15 @@ export async function casesOf(
 }
 
 /** Removes from `vary` the values that a setting overrides. */
-export const stillVaried = (vary: Hunting['vary'], settings: readonly Setting[]): Hunting['vary'] =>
+export const stillVaried = (vary: Hunting['vary'], settings: readonly Override[]): Hunting['vary'] =>
   vary.filter(({ path }) => !settings.some((setting) => setting.path === path));
 
 /** The settings for every combination of varied values, appended to the common ones. */
 export const variations = (
   vary: Hunting['vary'],
-  settings: readonly Setting[],
-): readonly (readonly Setting[])[] =>
-  vary.reduce<readonly (readonly Setting[])[]>(
+  settings: readonly Override[],
+): readonly (readonly Override[])[] =>
+  vary.reduce<readonly (readonly Override[])[]>(
     (all, { path, values }) => all.flatMap((before) => values.map((value) => [...before, { path, value }])),
     [settings],
   );

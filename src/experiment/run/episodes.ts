@@ -4,7 +4,7 @@ import type { Cost, Hazard, RandomTime } from '../../analysis/stats/episodes.js'
 import type { Warning } from '../../analysis/warnings.js';
 import { lawOf } from '../../language/distributions/index.js';
 import type { Distribution } from '../../language/distributions/types.js';
-import type { Setting } from '../../scenario/settings.js';
+import type { Override } from '../../scenario/settings.js';
 import type { RecurringFault } from '../../sim/faults/recurring.js';
 import type { Effects } from './unstated-effects.js';
 
@@ -42,7 +42,7 @@ export interface Episode {
   /** The invariant that it has violated, if any. */
   readonly violated: string | undefined;
   /** The settings that turn the file into an ordinary scenario with these failures. */
-  readonly settings: readonly Setting[];
+  readonly settings: readonly Override[];
 }
 
 export function scaledTime(time: Distribution, scale: number): RandomTime {

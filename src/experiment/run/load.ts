@@ -12,7 +12,7 @@ import { dailyRate, withoutUsers } from '../../language/arrivals/daily.js';
 import { type Arrivals, printArrivals } from '../../language/arrivals/index.js';
 import { mean } from '../../language/distributions/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { Setting } from '../../scenario/settings.js';
+import type { Override } from '../../scenario/settings.js';
 import { dailyIn, instantsToCompare, withoutDefaultStart } from '../../scenario/time-of-day.js';
 import { scaled } from '../../scenario/vary.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
@@ -24,7 +24,7 @@ export interface Load {
   readonly groups: readonly ClientGroup[];
   /** An instant at which the load is highest. */
   readonly peakAt: Instant;
-  readonly settingsAt: (load: number) => readonly Setting[];
+  readonly settingsAt: (load: number) => readonly Override[];
 }
 
 /** Returns `undefined` if the scenario has no clients, or only clients that replay traces and so cannot be scaled. */
@@ -98,7 +98,7 @@ export function rateOf(arrivals: Arrivals, at: Instant): number | undefined {
   }
 }
 
-function scaledBy({ name, count, arrivals }: ClientGroup, factor: number): Setting {
+function scaledBy({ name, count, arrivals }: ClientGroup, factor: number): Override {
   if (arrivals.kind === 'closed')
     return { path: `clients.${name}.count`, value: String(Math.max(1, Math.round(factor * count))) };
   const text = printArrivals(arrivals.kind === 'daily' ? withoutUsers(arrivals) : arrivals);

@@ -7,7 +7,7 @@ import { printArrivals } from '../../language/arrivals/index.js';
 import { durationNotation } from '../../language/quantity-format.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { Setting } from '../../scenario/settings.js';
+import type { Override } from '../../scenario/settings.js';
 import type { Timing } from '../../scenario/stated-times.js';
 import {
   dailyIn,
@@ -181,7 +181,7 @@ function heldAtPeak(scenario: Scenario): Scenario['clients'] {
 }
 
 /** The settings with which the file of `stated` gives the times of `variant`. */
-export function timeSettings(stated: Scenario, variant: PlannedScenario): Setting[] {
+export function timeSettings(stated: Scenario, variant: PlannedScenario): Override[] {
   const open = stated.timing?.open ?? [];
   // The bounds apply until the recovery only as long as the duration is left out.
   const isChosen = variant.plan?.isChosen === true;

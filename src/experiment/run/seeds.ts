@@ -1,6 +1,6 @@
 /** Lists of seeds, and commands that repeat runs. */
 import { quoted } from '../../kernel/text.js';
-import type { Setting } from '../../scenario/settings.js';
+import type { Override } from '../../scenario/settings.js';
 
 /** An ordered list of unique seeds, which may be computed on demand. An array satisfies this interface. */
 export interface Seeds {
@@ -31,7 +31,7 @@ export function shardOf(first: string, count: number, shard = 1, of = 1): Seeds 
 }
 
 /** A setting as on the command line: `nodes.db.count=3`. */
-export const settingText = ({ path, value }: Setting): string => `${path}=${value}`;
+export const settingText = ({ path, value }: Override): string => `${path}=${value}`;
 
 /** Options that affect the run. */
 export interface Flags {

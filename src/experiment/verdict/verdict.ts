@@ -9,7 +9,7 @@ import type { Reason } from '../../analysis/results/reason.js';
 import type { ExpectationResult, Result } from '../../analysis/results/result.js';
 import { worst } from '../../analysis/verdict.js';
 import { SECOND } from '../../kernel/time.js';
-import type { Setting } from '../../scenario/settings.js';
+import type { Override } from '../../scenario/settings.js';
 import { timeSettings } from '../run/other-times.js';
 import { addedWorkOf, ceilingOf } from './budget.js';
 import { FLOOR } from './constants.js';
@@ -42,7 +42,7 @@ export interface Decision extends Outcome {
   /** The runs that show the verdict. If they have other times, they may check fewer expectations than the file has. */
   readonly shown: Trial;
   /** The settings with which the file has the times of those runs. */
-  readonly settings: readonly Setting[];
+  readonly settings: readonly Override[];
   /** Whether some results are not those of the measured period, in which they had nothing to check. */
   readonly hasOtherResults: boolean;
 }

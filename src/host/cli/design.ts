@@ -16,7 +16,7 @@ import { assumptionsOf } from '../../scenario/assumptions.js';
 import { boundedBy } from '../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import { inWords, subjectInWords } from '../../scenario/expectations/words.js';
-import type { Setting } from '../../scenario/settings.js';
+import type { Override } from '../../scenario/settings.js';
 import type { LoadedScenario, ScenarioFile } from '../../scenario/source.js';
 import { faultList } from '../../sim/faults/index.js';
 import { openScenario } from '../files/scenario-file.js';
@@ -140,7 +140,7 @@ function designOf(
   };
 }
 
-function objectivesIn(source: ScenarioFile, { scenario }: LoadedScenario, settings: readonly Setting[]) {
+function objectivesIn(source: ScenarioFile, { scenario }: LoadedScenario, settings: readonly Override[]) {
   const texts = new Set([...scenario.expect.map(({ text }) => text), ...objectivesOf(scenario)]);
   const all = { path: 'expect', value: JSON.stringify([...texts]) };
   return source.loadAgain([...settings, all]).scenario.expect.map(objectiveOf);

@@ -1,13 +1,13 @@
 /** Parses `--set path=value`. */
 
 import { NOT_SWEPT, type SweptPath } from '../../scenario/read/sweep.js';
-import type { Setting } from '../../scenario/settings.js';
+import type { Override } from '../../scenario/settings.js';
 import { parseValues } from '../../scenario/sweep-values.js';
 import { endOfPath } from '../../scenario/vary.js';
 import { UsageError } from './exit.js';
 
 /** Parses `path=value`. Throws {@link UsageError}. */
-export function settingOf(text: string, option = '--set'): Setting {
+export function settingOf(text: string, option = '--set'): Override {
   const at = endOfPath(text);
   const path = text.slice(0, at).trim();
   const value = text.slice(at + 1).trimEnd();
@@ -16,7 +16,7 @@ export function settingOf(text: string, option = '--set'): Setting {
 }
 
 /** Parses the values that the user states with `--set`. Throws {@link UsageError}. */
-export const settingsOf = (texts: readonly string[] = []): readonly Setting[] =>
+export const settingsOf = (texts: readonly string[] = []): readonly Override[] =>
   texts.map((text) => {
     const setting = settingOf(text);
     if (/^sweep($|[.[])/.test(setting.path))

@@ -10,7 +10,7 @@ import { isBounded } from '../../scenario/expectations/bounded.js';
 import { declaredPath } from '../../scenario/other-names.js';
 import { type Copies, copiesOf } from '../../scenario/places/stacks.js';
 import { resizerOf } from '../../scenario/resized.js';
-import { type Setting, withInherited } from '../../scenario/settings.js';
+import { type Override, withInherited } from '../../scenario/settings.js';
 import { accepts, type LoadedScenario, type ScenarioFile } from '../../scenario/source.js';
 import { type Current, parseVary, textOf, type Varied } from '../../scenario/vary.js';
 import { ScenarioError } from '../files/scenario-file.js';
@@ -33,7 +33,7 @@ export async function fixedOf(
   source: ScenarioFile,
   { set, slo, surviving = [] }: SizingRequest,
   expected: readonly string[],
-): Promise<readonly Setting[]> {
+): Promise<readonly Override[]> {
   const own = settingsOf(set);
   const fixed = [...own, ...expecting([...slo, ...expected]), ...addingFaults(source.values(own), surviving)];
   for (const each of (await source.load(fixed)).scenario.expect.slice(0, slo.length))
@@ -45,13 +45,13 @@ export async function fixedOf(
 }
 
 /** Replaces the file's expectations. */
-const expecting = (texts: readonly string[]): readonly Setting[] => [
+const expecting = (texts: readonly string[]): readonly Override[] => [
   { path: 'expect', value: '[]' },
   ...texts.map((value, i) => ({ path: `expect.${i}`, value, before: '--slo ', literal: true })),
 ];
 
 /** Appends permanent faults to those of the file. */
-function addingFaults(values: readonly Setting[], surviving: readonly string[]): readonly Setting[] {
+function addingFaults(values: readonly Override[], surviving: readonly string[]): readonly Override[] {
   const length = new Set(values.flatMap(({ path }) => /^faults\.(\d+)\./.exec(path)?.[1] ?? [])).size;
   const added = surviving.map((text, i) => ({
     path: `faults.${length + i}`,
@@ -62,7 +62,7 @@ function addingFaults(values: readonly Setting[], surviving: readonly string[]):
 }
 
 /** Parses `--vary`. Throws {@link UsageError}. */
-export function readVaried(source: ScenarioFile, vary: string, fixed: readonly Setting[]): Varied {
+export function readVaried(source: ScenarioFile, vary: string, fixed: readonly Override[]): Varied {
   const read = parseVary(vary, (written) => {
     const loaded = source.loadAgain(fixed);
     const copies = source.copies(fixed);
@@ -84,7 +84,7 @@ export function readVaried(source: ScenarioFile, vary: string, fixed: readonly S
 }
 
 /** Parses `--vary` and determines the range of values to search. Throws {@link UsageError}. */
-export function variedOf(source: ScenarioFile, vary: string, fixed: readonly Setting[]): Axis {
+export function variedOf(source: ScenarioFile, vary: string, fixed: readonly Override[]): Axis {
   const varied = readVaried(source, vary, fixed);
   const { whole, open } = varied;
   const at = (number: number) => [...fixed, ...axisOf(varied).settingsAt(number)];
@@ -110,7 +110,7 @@ export function variedOf(source: ScenarioFile, vary: string, fixed: readonly Set
 }
 
 /** The first error that these settings cause in the file. */
-function problemWith(source: ScenarioFile, settings: readonly Setting[]) {
+function problemWith(source: ScenarioFile, settings: readonly Override[]) {
   try {
     source.loadAgain(settings);
     return undefined;

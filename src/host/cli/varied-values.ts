@@ -2,7 +2,7 @@
 import { numbersIn } from '../../experiment/search/cheapest/grid.js';
 import { expandSuffix } from '../../language/large-number.js';
 import { NOT_SWEPT } from '../../scenario/read/sweep.js';
-import type { Setting } from '../../scenario/settings.js';
+import type { Override } from '../../scenario/settings.js';
 import { accepts, type ScenarioFile } from '../../scenario/source.js';
 import { parseValues } from '../../scenario/sweep-values.js';
 import { amountKindAt, readAmount } from '../../scenario/swept-amount.js';
@@ -39,7 +39,7 @@ export async function withVaried(
   return [...set, ...lists];
 }
 
-function valuesOf(source: ScenarioFile, text: string, fixed: readonly Setting[]): readonly string[] {
+function valuesOf(source: ScenarioFile, text: string, fixed: readonly Override[]): readonly string[] {
   const listed = listIn(text);
   const read = readVaried(source, listed?.range ?? text, fixed);
   const { path, current, whole } = read;

@@ -15,7 +15,7 @@ import { formatProblems } from '../../scenario/format-problems.js';
 import { parseScenario, parseVariant, prepare } from '../../scenario/parse.js';
 import { listingOf } from '../../scenario/read/files.js';
 import type { Family } from '../../scenario/scenario.js';
-import { copiesAfter, type Setting, textAt, valuesIn } from '../../scenario/settings.js';
+import { copiesAfter, type Override, textAt, valuesIn } from '../../scenario/settings.js';
 import type { LoadedScenario, ModelFiles, ModuleFile, ScenarioFile } from '../../scenario/source.js';
 import { checkReadable } from './confinement.js';
 import type { Decompressors } from './decompress.js';
@@ -79,7 +79,7 @@ function open(file: string, read: typeof parseScenario): ScenarioFile {
   const parse = (
     { models, families }: Pick<LoadedModels, 'models' | 'families'>,
     modelFiles: ModelFiles,
-    settings: readonly Setting[],
+    settings: readonly Override[],
   ): LoadedScenario => {
     const options = { file, models, families, readFile, charts: chartNames(families), settings };
     if (!prepared.has(families)) {
@@ -129,7 +129,7 @@ function open(file: string, read: typeof parseScenario): ScenarioFile {
 /** Loads and parses a scenario file. Throws {@link UsageError} with all problems of the file. */
 export const loadScenario = async (
   file: string,
-  settings: readonly Setting[] = [],
+  settings: readonly Override[] = [],
 ): Promise<LoadedScenario> => openScenario(file).load(settings);
 
 function readData(
@@ -158,7 +158,7 @@ function exists(path: string): boolean {
 function modelFilesIn(file: string, text: string) {
   const written = pluginsOf(file, text);
   const uncommented = withoutComments(text);
-  return (settings: readonly Setting[]): ModelFiles => {
+  return (settings: readonly Override[]): ModelFiles => {
     const texts = [uncommented, ...settings.map(({ path, value }) => `${path.split('.').at(-1)}: ${value}`)];
     const replaced = settings.findLast(({ path }) => path === 'plugins');
     const plugins = replaced === undefined ? written : pluginsOf(file, `plugins: ${replaced.value}`);

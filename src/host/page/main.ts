@@ -6,7 +6,7 @@
 
 import { withMix } from '../../experiment/search/sensitivity/inputs.js';
 import { withFault, withFaultTime, withValue } from '../../scenario/edit.js';
-import { copiesAfter, type Setting, valuesIn, withInherited } from '../../scenario/settings.js';
+import { copiesAfter, type Override, valuesIn, withInherited } from '../../scenario/settings.js';
 import type { PackedFile } from '../../scenario/source.js';
 import { createAddress } from './address.js';
 import { byId, html, notify, runScript } from './dom.js';
@@ -63,7 +63,7 @@ function typed(text: string): void {
   typing = setTimeout(() => run(design), TYPING_MS);
 }
 
-function change(settings: readonly Setting[]): void {
+function change(settings: readonly Override[]): void {
   const values = withInherited(valuesIn(design.text, []), copiesAfter(design.text, []));
   for (const { path } of settings) varied.add(path);
   const text = settings.flatMap((setting) => withMix(setting, values)).reduce(withValue, design.text);

@@ -4,7 +4,7 @@ import type { Block } from '../../../reports/pages/page.js';
 import type { Spec } from '../../analysis/results/chart.js';
 import type { ReportData, Result } from '../../analysis/results/result.js';
 import type { Problem } from '../../language/problem.js';
-import type { Setting } from '../../scenario/settings.js';
+import type { Override } from '../../scenario/settings.js';
 import type { PackedFile } from '../../scenario/source.js';
 
 /** The data that `foretell open` embeds in the page. */
@@ -57,7 +57,7 @@ export interface Outline {
   /** The duration, if the file states it. */
   readonly duration_s: number | undefined;
   /** The values that the load slider scales: all arrival rates or, if there are none, the numbers of clients. */
-  readonly load: readonly Setting[];
+  readonly load: readonly Override[];
   /** With daily traffic, the combined rate at the daily peak divided by its mean. */
   readonly peakFactor?: number;
 }
@@ -79,7 +79,7 @@ export interface ParameterGroup {
 }
 
 /** A value in the notation of scenario files. It is empty if the model chooses the value. */
-export interface Parameter extends Setting {
+export interface Parameter extends Override {
   readonly label: string;
   readonly about: string;
   /** Whether the file omits the parameter. */

@@ -15,7 +15,7 @@ import { UsageError } from '../../kernel/thrown.js';
 import type { AnyModel } from '../../model/index.js';
 import { modelsOf } from '../../scenario/family.js';
 import type { Family, Scenario } from '../../scenario/scenario.js';
-import type { Setting } from '../../scenario/settings.js';
+import type { Override } from '../../scenario/settings.js';
 import type { Models, ModuleFile } from '../../scenario/source.js';
 import { familyIn, modelIn, notLoaded } from '../files/model-files.js';
 import { openForTest, ScenarioError } from '../files/scenario-file.js';
@@ -56,7 +56,7 @@ export interface Loaded {
 export function loadScenario(file: string | URL, { set = {}, models: given = {} }: LoadOptions = {}): Loaded {
   const path = file instanceof URL ? fileURLToPath(file) : file;
   const source = openForTest(path);
-  const settings = Object.entries(set).map(([at, value]): Setting => ({ path: at, value: String(value) }));
+  const settings = Object.entries(set).map(([at, value]): Override => ({ path: at, value: String(value) }));
   const families = source.modelFiles(settings).plugins.reduce(withPlugin, builtinFamilies);
   const models: Models = new Map([
     ...modelsOf(families),

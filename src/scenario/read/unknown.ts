@@ -2,7 +2,7 @@
 import type { Node } from '../../language/document.js';
 import { itemsOf, join, type ParseContext, plain, received } from '../../language/section.js';
 import type { Scenario } from '../scenario.js';
-import { nodeIn, type Setting, textIn } from '../settings.js';
+import { nodeIn, type Override, textIn } from '../settings.js';
 import type { Check } from './sweep.js';
 
 const EXAMPLE = 'nodes.api.params.cores';
@@ -17,7 +17,7 @@ const NO_VALUE: Node = { kind: 'scalar', value: null, text: '', offset: -1, exac
 export function readUnknown(
   context: ParseContext,
   root: Node,
-  settings: readonly Setting[] = [],
+  settings: readonly Override[] = [],
   check?: Check,
 ): Pick<Scenario, 'unknown' | 'guesses'> {
   const paths = new Set<string>();

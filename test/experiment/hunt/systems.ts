@@ -6,7 +6,7 @@ import { variations } from '../../../src/experiment/hunt/run.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import { withHuntDefaults } from '../../../src/scenario/defaults/apply.js';
 import type { Hunting, Scenario } from '../../../src/scenario/scenario.js';
-import type { Setting } from '../../../src/scenario/settings.js';
+import type { Override } from '../../../src/scenario/settings.js';
 import { models } from '../../support/small-scenario.js';
 
 export { models } from '../../support/small-scenario.js';
@@ -16,14 +16,14 @@ export interface System {
   readonly hunting: Hunting;
 }
 
-export function read(text: string, settings: readonly Setting[] = []): System {
+export function read(text: string, settings: readonly Override[] = []): System {
   const parsed = parseScenario(text, { file: 'x.yaml', models, settings });
   if (!parsed.ok) throw new Error(`${JSON.stringify(parsed.problems, null, 1)}\n${text}`);
   return { scenario: withHuntDefaults(parsed.scenario), hunting: parsed.hunt };
 }
 
 /** The input from which `foretell hunt` generates cases. */
-export function casesOf(text: string, settings: readonly Setting[] = []): Cases {
+export function casesOf(text: string, settings: readonly Override[] = []): Cases {
   const { hunting } = read(text, settings);
   const variants = variations(hunting.vary, settings).map((each) => read(text, each).scenario);
   const source = { file: 'x.yaml', sources: () => [['x.yaml', text]] as const };

@@ -10,7 +10,7 @@ import {
   type Move,
   settingsOf,
 } from '../../../src/experiment/explain/interventions/search.js';
-import type { Setting } from '../../../src/scenario/settings.js';
+import type { Override } from '../../../src/scenario/settings.js';
 import { scenarioOf } from '../collapse/designs.js';
 
 const limitOf = (resource: string, factors: readonly number[]): Candidate => ({
@@ -46,7 +46,7 @@ test('attempts that are made side by side have the same order whichever ends fir
     observation: { pressures: [], expectations: [], missed: 0 },
   } as unknown as Score;
   const orderIfSlow = async (slow: string) => {
-    const score = async ([changes]: readonly (readonly Setting[])[]) => {
+    const score = async ([changes]: readonly (readonly Override[])[]) => {
       if (changes![0]!.path === slow) await setImmediate();
       return [base];
     };
@@ -82,7 +82,7 @@ test.each([
   ['nothing, after three tries,', () => false, undefined, 3],
 ])('a change gets %s up to the generous one', (_, isValid, sizes, triesMax) => {
   const tried = new Set<string>();
-  const accepts = ([setting]: readonly Setting[]) =>
+  const accepts = ([setting]: readonly Override[]) =>
     tried.add(setting!.value) && isValid(Number(setting!.value));
   const moves = extended([], limitOf('nodes', [2, 3, 4, 5, 6, 7, 8, 9]), { accepts }, 8);
   expect(moves && settingsOf(moves).map(({ value }) => value)).toEqual(sizes);

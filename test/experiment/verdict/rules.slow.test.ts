@@ -5,11 +5,11 @@ import { runOne, runProcedureHere } from '../../../src/experiment/run-one.js';
 import { chooseTimes } from '../../../src/experiment/verdict/times/horizon.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import { SECOND } from '../../../src/kernel/time.js';
-import type { Setting } from '../../../src/scenario/settings.js';
+import type { Override } from '../../../src/scenario/settings.js';
 import { decided } from '../../support/decided.js';
 import { models, type Settings } from '../../support/small-scenario.js';
 
-function parsed(text: string, given: Settings = {}, more: readonly Setting[] = []) {
+function parsed(text: string, given: Settings = {}, more: readonly Override[] = []) {
   const settings = [...Object.entries(given).map(([path, value]) => ({ path, value })), ...more];
   const result = parseScenario(text, { file: 'test.yaml', models, settings });
   if (!result.ok) throw new Error(JSON.stringify(result.problems));

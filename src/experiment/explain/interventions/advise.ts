@@ -7,7 +7,7 @@ import { greatest } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { isCorrectness } from '../../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../../scenario/expectations/index.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
 import type { PlannedScenario } from '../../run/run-plan.js';
 import type { Runner } from '../../run/runs.js';
@@ -35,10 +35,10 @@ export type ShortHunt = (bench: Bench, clues: Clues, seed: string) => SafetyChec
 
 interface SafetyChecks {
   /** Checks the guarantees that the file does not state. */
-  costsOf(changes: readonly Setting[]): Promise<Pick<Effect, 'breaks'>>;
+  costsOf(changes: readonly Override[]): Promise<Pick<Effect, 'breaks'>>;
   /** Hunts for violations of the invariants and of the file's safety properties. */
   test(
-    changes: readonly Setting[],
+    changes: readonly Override[],
   ): Promise<Pick<Confirmation, 'shortfall' | 'remaining'> & { effect?: Partial<Effect> }>;
   mayPass: NonNullable<Trials['mayPass']>;
   runs(): number;
@@ -312,7 +312,7 @@ type Objection = Pick<Confirmation, 'shortfall' | 'remaining'>;
 
 /** Compares a change with the failure on fresh seeds, and then decides the file with it. */
 async function testFresh(
-  changes: readonly Setting[],
+  changes: readonly Override[],
   hasLarger: boolean,
   setup: Setup,
   hasOwnTimes = showsAtAnyTimes(setup),

@@ -2,7 +2,7 @@
 
 import { put } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import { ifMistake, type LoadedScenario } from '../../../scenario/source.js';
 import { isMovable } from '../../../scenario/timing.js';
 import { theoryOf } from '../../predict/theory.js';
@@ -35,21 +35,21 @@ interface Observing {
 
 export interface Bench {
   /** The scenario with these changes, or `undefined` if the parser rejects them or they contradict each other. */
-  load(changes: readonly Setting[]): LoadedScenario | undefined;
+  load(changes: readonly Override[]): LoadedScenario | undefined;
   /** Runs valid variants side by side. A variant has no observation if the command is interrupted, or if its runs fail. */
   observe(
-    variants: readonly (readonly Setting[])[],
+    variants: readonly (readonly Override[])[],
     seeds: readonly string[],
     options?: Observing,
   ): Promise<readonly (Observation | undefined)[]>;
   /** The verdict of the file with these changes, at its own times. There is none if the runs do not finish. */
   decide(
-    changes: readonly Setting[],
+    changes: readonly Override[],
     seeds: readonly string[],
     wanted?: (evaluator: Evaluator) => number,
   ): Promise<Decision | undefined>;
   /** Begins a run of a variant on an idle core, if there is one. No result depends on this. */
-  prepare(changes: readonly Setting[], seed: string): Promise<void>;
+  prepare(changes: readonly Override[], seed: string): Promise<void>;
   readonly counts: {
     /** The number of observed runs of changed scenarios so far. */
     readonly runs: number;
@@ -87,13 +87,13 @@ export function createBench(
   let eventsMax = Infinity;
   /** The events per ns of the unchanged design. */
   let pace = 0;
-  const pointOf = (changes: readonly Setting[], index: number, isLimited: boolean) => {
+  const pointOf = (changes: readonly Override[], index: number, isLimited: boolean) => {
     const { scenario, models, modelFiles } = load(changes)!;
     const maxEvents = Math.min(scenario.maxEvents, isLimited ? eventsMax : Infinity);
     return { name: source.file, scenario: { ...scenario, maxEvents }, models, modelFiles, index };
   };
   // The pilot run of a verdict has the first of its seeds, so that it is a measured run too.
-  const statedWith = (changes: readonly Setting[], seed: string) => {
+  const statedWith = (changes: readonly Override[], seed: string) => {
     const stated = source.loadAgain([...settings, ...changes]);
     return { ...stated, scenario: { ...stated.scenario, seed }, name: source.file };
   };

@@ -2,19 +2,19 @@
 
 import type { Factor } from '../../../analysis/results/advice.js';
 import type { Change } from '../../../model/change.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
 
 /** A scenario file and the settings that override its values. */
 export interface Editable {
   readonly source: Pick<ScenarioFile, 'file' | 'loadAgain' | 'values' | 'copies'>;
-  readonly settings: readonly Setting[];
+  readonly settings: readonly Override[];
 }
 
 /** A labelled list of settings. */
 export interface Intervention {
   readonly label: string;
-  readonly settings: readonly Setting[];
+  readonly settings: readonly Override[];
   /** By which factor a number changes, or 1 if the change has no size. */
   readonly factor: number;
 }

@@ -3,7 +3,7 @@
 import { numbersFrom, sumOf } from '../../../kernel/collect.js';
 import { parseQuantity } from '../../../language/quantity.js';
 import { durationNotation } from '../../../language/quantity-format.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import { type NumberIn, numbersIn } from '../../../scenario/vary.js';
 
 export interface Rung {
@@ -60,7 +60,7 @@ export function factorBetween(text: string, target: string, direction: 'more' | 
 export const totalDuration = (text: string): number =>
   sumOf(numbersIn(text), (each) => durationOf(each) ?? 0);
 
-export const changesDuration = (settings: readonly Setting[]): boolean =>
+export const changesDuration = (settings: readonly Override[]): boolean =>
   settings.some(({ value }) => totalDuration(value) > 0);
 
 /** The unit `m` is left as it is, because it also stands for millicores. */

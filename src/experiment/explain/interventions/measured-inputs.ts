@@ -1,7 +1,7 @@
 /** Confirms a remedy at the unfavourable end of the measured inputs, or finds a larger size of it that passes there. */
 
 import type { Remedy } from '../../../analysis/results/advice.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import type { Runner } from '../../run/runs.js';
 import { type End, movedBy, strainsOfPass, unfavourableEnd } from '../uncertainty/ends.js';
 import { measuredInputs } from '../uncertainty/inputs.js';
@@ -15,7 +15,7 @@ interface Study {
   readonly runner: Runner;
   readonly trials: Trials;
   /** Confirms changes of a design whose inputs have moved. */
-  passes(changes: readonly Setting[], moved: Editable): Promise<boolean>;
+  passes(changes: readonly Override[], moved: Editable): Promise<boolean>;
 }
 
 /** The factors by which a remedy is enlarged. The first one gives the next round value. */
@@ -34,7 +34,7 @@ export async function remedyAtEnd(moves: readonly Move[], study: Study): Promise
   const passesAt = ({ shift }: End, some: readonly Move[]) => {
     const moved = {
       ...source,
-      loadAgain: (all: readonly Setting[]) => movedBy(shift, source.loadAgain(all)),
+      loadAgain: (all: readonly Override[]) => movedBy(shift, source.loadAgain(all)),
     };
     return study.passes(settingsOf(some), { ...design, source: moved });
   };

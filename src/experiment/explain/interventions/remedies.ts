@@ -4,7 +4,7 @@ import { costDifference } from '../../../analysis/cost.js';
 import type { Advised, Diagnosis, Remedy } from '../../../analysis/results/advice.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import { groupOf } from '../../../scenario/expectations/index.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import { addsCapacity, type Candidate, isFree, isFreePolicy } from './candidate.js';
 import { changesDuration } from './ladder.js';
 import type { Observation } from './observation.js';
@@ -40,11 +40,11 @@ export interface Trials extends Screen {
    *
    * @param hasLarger whether a larger change can be tested instead of deciding a narrow pass
    */
-  confirm(changes: readonly Setting[], hasLarger?: boolean): Promise<Confirmation | undefined>;
+  confirm(changes: readonly Override[], hasLarger?: boolean): Promise<Confirmation | undefined>;
   /** Tests a remedy at the unfavourable end of the measured inputs, if there are any. */
   uncertaintyOf?(moves: readonly Move[]): Promise<Remedy['uncertainty']>;
   /** Whether changes pass the cases in which hunts have refuted others. This is much cheaper than `confirm`. */
-  mayPass?(changes: readonly Setting[]): Promise<boolean>;
+  mayPass?(changes: readonly Override[]): Promise<boolean>;
   /** Describes the effect of a change on the failure. Returns `undefined` if that needs runs, and they do not finish. */
   effectOf(attempt: Attempt): Promise<Effect | undefined>;
   /** The number of runs so far. */

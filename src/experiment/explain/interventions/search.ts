@@ -7,7 +7,7 @@
  */
 
 import { greatest, numbersFrom, put } from '../../../kernel/collect.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import { addsCapacity, type Candidate, isFree } from './candidate.js';
 import { pressureOn } from './observation.js';
 import { type Clues, priorityIn } from './priority.js';
@@ -28,9 +28,12 @@ export interface Attempt extends Score {
 export interface Screen {
   /** The score of the unchanged scenario. */
   readonly base: Score;
-  accepts(changes: readonly Setting[]): boolean;
+  accepts(changes: readonly Override[]): boolean;
   /** A variant has no score if its runs were lost or interrupted. In a race, runs may stop as soon as they have lost. */
-  score(variants: readonly (readonly Setting[])[], isRace?: boolean): Promise<readonly (Score | undefined)[]>;
+  score(
+    variants: readonly (readonly Override[])[],
+    isRace?: boolean,
+  ): Promise<readonly (Score | undefined)[]>;
 }
 
 interface Batch {
@@ -87,7 +90,7 @@ interface Start extends Pick<Score, 'distance' | 'isHarmful'> {
   readonly open: { readonly candidate: Candidate; priority: number }[];
 }
 
-export const settingsOf = (moves: readonly Move[]): readonly Setting[] =>
+export const settingsOf = (moves: readonly Move[]): readonly Override[] =>
   moves.flatMap(({ candidate, step }) => candidate.steps[step]!.settings);
 
 export const gainOf = ({ distance }: Score, base: Score): number => 1 - distance / base.distance || 0;

@@ -6,7 +6,7 @@
 import { type Choose, oneOf, spread } from '../../../kernel/choose.js';
 import { parseScenario } from '../../../scenario/parse.js';
 import type { Family, Hunting, Scenario } from '../../../scenario/scenario.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
 import { textOf, type Varied } from '../../../scenario/vary.js';
 import type { Models } from '../../run/simulate.js';
@@ -16,7 +16,7 @@ export interface Readable {
   readonly file: string;
   /** The path and text of the scenario file, followed by those of its data files. */
   readonly texts: readonly (readonly [path: string, text: string])[];
-  readonly settings: readonly Setting[];
+  readonly settings: readonly Override[];
   readonly families: readonly Family[];
 }
 
@@ -27,7 +27,7 @@ const TRIES = 20;
 export function readableOf(
   source: Pick<ScenarioFile, 'file' | 'sources'>,
   vary: Hunting['vary'],
-  settings: readonly Setting[],
+  settings: readonly Override[],
   families: readonly Family[],
 ): Readable | undefined {
   if (vary.every(({ range }) => range === undefined)) return undefined;
@@ -45,7 +45,7 @@ export function generateVariant(
   const readFile = (path: string) => texts.find(([each], i) => i > 0 && each === path)?.[1];
   const choices = vary.map((each) => ({ ...each, choose: choose(`vary/${each.path}`) }));
   for (let tries = 0; tries < TRIES; tries++) {
-    const drawn = choices.map(({ path, values, range, choose: by }): Setting => {
+    const drawn = choices.map(({ path, values, range, choose: by }): Override => {
       return { path, value: range === undefined ? oneOf(by, values) : textOf(range, drawNumber(by, range)) };
     });
     const read = parseScenario(text, { file, models, families, readFile, settings: [...settings, ...drawn] });

@@ -1,6 +1,6 @@
 /** Weighs the runs that a change survives against how rarely the design fails without it. */
 
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import { changesDuration } from '../../explain/interventions/ladder.js';
 import type { Confirmation, Effect } from '../../explain/interventions/remedies.js';
 import { type Case, type Hunter, runSeries, type Series } from './cases.js';
@@ -20,7 +20,7 @@ export interface Baseline {
 
 /** The tests of one change. */
 export interface Challenge {
-  readonly changes: readonly Setting[];
+  readonly changes: readonly Override[];
   readonly variations: readonly Case[];
   random(count: number): readonly Case[];
   /** Whether a failure counts against the change. */

@@ -20,7 +20,7 @@ import { UsageError } from '../../../kernel/thrown.js';
 import { MILLISECOND, SECOND } from '../../../kernel/time.js';
 import { durationNotation } from '../../../language/quantity-format.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
 import { rateOf } from '../../run/load.js';
 import type { Runner } from '../../run/runs.js';
@@ -44,7 +44,7 @@ function conditionsOf(scenario: Scenario, { rate, spacing, closed, requests }: L
   const busiest = greatest(clients, stated);
   if (busiest === undefined) throw new UsageError('calibrate needs a scenario with clients');
   const measured = clients.filter(({ target }) => target === busiest.target);
-  const settings = clients.flatMap((group): Setting[] => {
+  const settings = clients.flatMap((group): Override[] => {
     const path = `clients.${group.name}`;
     const share = stated(group) / sumOf(measured, stated);
     if (closed !== undefined && measured.includes(group))
@@ -68,7 +68,7 @@ function conditionsOf(scenario: Scenario, { rate, spacing, closed, requests }: L
 /** Returns `undefined` if the command was interrupted. */
 export async function simulateLevel(
   source: ScenarioFile,
-  settings: readonly Setting[],
+  settings: readonly Override[],
   level: Level,
   seeds: readonly string[],
   runner: Runner,

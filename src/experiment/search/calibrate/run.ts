@@ -8,7 +8,7 @@ import type {
 import { mean } from '../../../analysis/stats/interval.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { log } from '../../../kernel/math.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
 import type { Runner } from '../../run/runs.js';
 import { type Level, type Simulated, simulateLevel } from './level.js';
@@ -23,7 +23,7 @@ export interface Unknown {
 }
 
 export interface CalibrationRequest {
-  readonly settings: readonly Setting[];
+  readonly settings: readonly Override[];
   readonly levels: readonly Level[];
   readonly unknowns: readonly Unknown[];
   /** Every simulation uses these seeds, so candidates share their random numbers. */

@@ -3,7 +3,7 @@ import { type CostRecord, costOf, WHOLE_SYSTEM } from '../../../analysis/cost.js
 import { formatCount } from '../../../analysis/format.js';
 import { UsageError } from '../../../kernel/thrown.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import { ifMistake, type ScenarioFile } from '../../../scenario/source.js';
 import { ROUND_AMOUNTS } from '../../../scenario/swept-amount.js';
 import type { Varied } from '../../../scenario/vary.js';
@@ -41,7 +41,7 @@ export function numbersIn({
   return [from, ...between.filter((number) => number > from && number < to), to];
 }
 
-export const settingsOf = (axes: readonly GridAxis[], at: Design['at']): readonly Setting[] =>
+export const settingsOf = (axes: readonly GridAxis[], at: Design['at']): readonly Override[] =>
   axes.flatMap(({ settingsAt, numbers }, i) => settingsAt(numbers[at[i]!]!));
 
 interface GridOptions {
@@ -54,7 +54,7 @@ interface GridOptions {
 /** Throws {@link UsageError} if there are too many combinations, or if none is valid. */
 export function designsOf(
   source: ScenarioFile,
-  fixed: readonly Setting[],
+  fixed: readonly Override[],
   axes: readonly GridAxis[],
   { admits = () => true, costsOf = fixedCostsOf }: GridOptions = {},
 ): readonly Design[] {

@@ -17,7 +17,7 @@ import { currencyIn } from '../../../scenario/price.js';
 import { visible } from '../../../scenario/read/params.js';
 import { resizedBy, resizerOf } from '../../../scenario/resized.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import { ifMistake, type ScenarioFile } from '../../../scenario/source.js';
 import { amountText, ROUND_AMOUNTS, roundedUp } from '../../../scenario/swept-amount.js';
 import { CORES, CPU_LIMIT, MEMORY_HEADROOM, requestsOf } from '../../../sim/pods/resources.js';
@@ -32,14 +32,14 @@ import type { Design, Prior } from './search.js';
 export interface SizedMemory {
   readonly text: string;
   readonly peak_bytes: number;
-  readonly settings: readonly Setting[];
+  readonly settings: readonly Override[];
 }
 
 export interface PodPlan {
   /** Settings for all designs: the assumed prices, if the scenario has none of its own. */
-  readonly fixed: readonly Setting[];
+  readonly fixed: readonly Override[];
   /** What the assumed prices add to the rank of a design with these settings, beyond the bill of its runs. */
-  surchargeOf(settings: readonly Setting[], evaluation: SizeEvaluation): number;
+  surchargeOf(settings: readonly Override[], evaluation: SizeEvaluation): number;
   readonly axes: readonly GridAxis[];
   readonly designs: readonly Design[];
   readonly prior: Prior;
@@ -54,7 +54,7 @@ export interface PodPlan {
 /** The group, and what is needed to load variants of its scenario. */
 interface Subject {
   readonly source: ScenarioFile;
-  readonly fixed: readonly Setting[];
+  readonly fixed: readonly Override[];
   readonly name: string;
   /** The names of the group, or of its copies in a stack. */
   readonly names: readonly string[];
@@ -78,7 +78,7 @@ const START_UTILISATION = 0.6;
 const COUNTS = { factor: 3, least: 8, tried: 16 };
 
 /** Throws {@link UsageError} if the group does not exist or uses no CPU. */
-export function planPods(source: ScenarioFile, given: readonly Setting[], name: string): PodPlan {
+export function planPods(source: ScenarioFile, given: readonly Override[], name: string): PodPlan {
   const stated = subjectOf(source, given, name);
   const { group } = stated;
   const unsized = whyMemoryIsKept(group);
@@ -159,7 +159,7 @@ const knownCostsOf = ({ names, isResized }: Subject, scenario: Scenario) => [
   ),
 ];
 
-function subjectOf(source: ScenarioFile, fixed: readonly Setting[], name: string): Subject {
+function subjectOf(source: ScenarioFile, fixed: readonly Override[], name: string): Subject {
   const { scenario, models } = source.loadAgain(fixed);
   const names = copiesOf(source.copies(fixed), name);
   const group = scenario.nodes.find((each) => each.name === names[0]);
@@ -190,8 +190,8 @@ function subjectOf(source: ScenarioFile, fixed: readonly Setting[], name: string
 /** Starts an autoscaled group at the size at which a constant load keeps it, so that short runs show that size. */
 function settledCount(
   { source, fixed, name, group, isResized }: Subject,
-  resources: Setting,
-): readonly Setting[] {
+  resources: Override,
+): readonly Override[] {
   if (!isResized) return [];
   try {
     const { scenario, models } = source.loadAgain([...fixed, resources]);
@@ -239,7 +239,7 @@ function assumedPrices({ source, fixed, name, group }: Subject, hasMemory: boole
 /** The cost of the group's nodes, cores and memory at the size that was billed. */
 function costOfNodes(
   { source, fixed, names }: Subject,
-  settings: readonly Setting[],
+  settings: readonly Override[],
   billed: SizeEvaluation['billed'],
 ): number {
   const { nodes } = source.loadAgain([...fixed, ...settings]).scenario;
@@ -297,7 +297,7 @@ function memoryOf(subject: Subject): NonNullable<PodPlan['memory']> {
   };
 }
 
-const countSettings = ({ name, hasFixedCount }: Subject, count: number): readonly Setting[] =>
+const countSettings = ({ name, hasFixedCount }: Subject, count: number): readonly Override[] =>
   hasFixedCount ? [] : [{ path: `nodes.${name}.count`, value: String(count) }];
 
 function axisAt(

@@ -10,7 +10,7 @@ import { firstFew } from '../../../kernel/text.js';
 import { costsIn, estimateCost } from '../../../scenario/expectations/cost.js';
 import { currencyIn } from '../../../scenario/price.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import { trafficOf } from '../../explain/traffic.js';
 import { theoryOf } from '../../predict/theory.js';
 import type { Runner } from '../../run/runs.js';
@@ -184,7 +184,7 @@ const nextCheaperIn = (trials: readonly DesignTrial[], best: DesignTrial | undef
 /** `isFinal` says whether the runs of a loss get the verdict of `foretell run`. */
 type TestLosses = (
   design: Design,
-  more: readonly Setting[],
+  more: readonly Override[],
   isFinal: (measured: TestedValue) => boolean,
 ) => Promise<readonly DesignTrial[] | undefined>;
 

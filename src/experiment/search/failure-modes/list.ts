@@ -5,7 +5,7 @@ import { IN_CHARGE } from '../../../analysis/results/roles.js';
 import type { Duration } from '../../../kernel/time.js';
 import { stepsOf } from '../../../scenario/node-group.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
 import { rolesOfSteps } from '../../../sim/steps/measures.js';
 import { hasOpenTimes } from '../../verdict/times/horizon.js';
@@ -67,7 +67,7 @@ export function objectivesOf(scenario: Scenario): readonly string[] {
 }
 
 /** The times are left open, so that the bounds apply from the fault until the recovery. */
-export function settingsFor({ fault }: Mode, length: Duration, scenario: Scenario): Setting[] {
+export function settingsFor({ fault }: Mode, length: Duration, scenario: Scenario): Override[] {
   const objectives = objectivesOf(scenario);
   const isSame = objectives.join() === scenario.expect.map(({ text }) => text).join();
   return [

@@ -9,7 +9,7 @@ import { type Duration, MILLISECOND, SECOND } from '../../../kernel/time.js';
 import { LOST_WRITES } from '../../../model/data-loss.js';
 import { isCorrectness } from '../../../scenario/expectations/bounded.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import { ifMistake, type LoadedScenario, type ScenarioFile } from '../../../scenario/source.js';
 import { periodOf } from '../../explain/aggregate.js';
 import { assumedIn } from '../../explain/assumed-values.js';
@@ -33,7 +33,7 @@ import { type Mode, modesOf, objectivesOf, settingsFor } from './list.js';
 
 export interface FailureStudy extends Pick<SeedOptions, 'seed' | 'runs'> {
   readonly source: ScenarioFile;
-  readonly settings: readonly Setting[];
+  readonly settings: readonly Override[];
   /** The expectations that the file fails as it is. */
   readonly failed: readonly string[];
 }
@@ -140,7 +140,7 @@ const byHarm = (a: FailureMode, b: FailureMode): number =>
     .map((harm, i) => harm - harmOf(a)[i]!)
     .find(Boolean) ?? 0;
 
-function pointOf({ source, settings }: FailureStudy, mode: Mode, own: readonly Setting[]): Point {
+function pointOf({ source, settings }: FailureStudy, mode: Mode, own: readonly Override[]): Point {
   const loaded = source.loadAgain([...settings, ...own]);
   return {
     ...loaded,

@@ -5,7 +5,7 @@ import type { RunPeriod } from '../../../analysis/results/follow-up.js';
 import { triggerText } from '../../../analysis/results/stability.js';
 import { SECOND } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import type { LoadedScenario, ScenarioFile } from '../../../scenario/source.js';
 import { type Examination, type Examined, rateIn } from '../../collapse/examine.js';
 import type { Design } from '../../collapse/triggers.js';
@@ -17,7 +17,7 @@ import { withPeriod } from '../variant-verdict.js';
 /** A scenario at its limit. */
 export interface AtLimit {
   readonly source: ScenarioFile;
-  readonly settings: readonly Setting[];
+  readonly settings: readonly Override[];
   readonly load: Load;
   /** The merged metrics of the runs at the limit. */
   readonly metrics: Metrics;
@@ -38,8 +38,8 @@ export interface Laboratory extends Pick<AtLimit, 'source' | 'seed'> {
   /** The scenarios that repeat the results, by file name. */
   readonly replays: ReadonlyMap<string, Scenario>;
   rounded(load: number): number;
-  settingsAt(load: number): readonly Setting[];
-  designAt(load: number, changes?: readonly Setting[]): Design & LoadedScenario;
+  settingsAt(load: number): readonly Override[];
+  designAt(load: number, changes?: readonly Override[]): Design & LoadedScenario;
   /** Returns `undefined` if a run is lost or interrupted. */
   run<T>(design: Design, examination: Examination<T>): Promise<T | undefined>;
   /** Adds the scenario of a trial to `replays`, and returns its file name, which ends in the suffix. */

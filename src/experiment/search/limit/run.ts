@@ -11,7 +11,7 @@ import { SECOND } from '../../../kernel/time.js';
 import { keywordAndDataOf } from '../../../scenario/expectations/index.js';
 import { resizerOf } from '../../../scenario/resized.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import { accepts, ifMistake, type LoadedScenario, sweepOf } from '../../../scenario/source.js';
 import { dailyIn, rateRange, totalRate } from '../../../scenario/time-of-day.js';
 import { isListener } from '../../../sim/workload/client-group.js';
@@ -124,7 +124,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Fo
 interface Searched {
   readonly sizing: Sizing & Pick<LimitRequest, 'request'>;
   readonly sized: Sized;
-  readonly settings: readonly Setting[];
+  readonly settings: readonly Override[];
   readonly load: Load | undefined;
   readonly held: Load | undefined;
   readonly ofLoad: boolean;
@@ -224,7 +224,7 @@ function defaultAxis(file: string, scenario: Scenario, load: Load | undefined): 
 function underLoad(
   { source, fixed }: LimitRequest,
   { clients, expect, observe }: Scenario,
-): readonly Setting[] {
+): readonly Override[] {
   const keywords = expect.flatMap((each) => keywordAndDataOf(each)?.[0] ?? []);
   const needsHistory = keywords.some(
     ({ groups, needs }) => groups === 'clients' || needs.includes('contents'),

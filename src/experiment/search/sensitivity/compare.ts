@@ -4,7 +4,7 @@ import type { Answer, Sensitivity } from '../../../analysis/results/sensitivity.
 import { boundedSubjectOf, counterpart } from '../../../analysis/results/subject.js';
 import type { ComparisonResult } from '../../../analysis/results/sweep.js';
 import { formatResult, UNITS } from '../../../scenario/expectations/units.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import type { Runner } from '../../run/runs.js';
 import type { ScenarioPair } from '../compare.js';
 import { createGauge, differenceOf, type Gauge, NO_METRIC } from './gauge.js';
@@ -20,7 +20,7 @@ export async function sensitivityOfComparison(
   const subject = boundedSubjectOf(all.map((own, i) => own.filter((each) => counterpart(each, all[1 - i]))));
   const [ofA, ofB] = designs.map((design) => createGauge(design, subject?.metric?.name, runner));
   if (!ofA || !ofB) return { statistic: '', unit: '', base: null, guesses: [], notes: [NO_METRIC] };
-  const measure = async (changes: readonly Setting[], side?: string) => {
+  const measure = async (changes: readonly Override[], side?: string) => {
     const [first] = await ofA.bench.observe([side === 'B' ? [] : changes], seeds);
     const [second] = await ofB.bench.observe([side === 'A' ? [] : changes], seeds);
     return first && second && differenceOf(ofA.read(first), ofB.read(second));

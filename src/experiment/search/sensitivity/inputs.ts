@@ -6,7 +6,7 @@
  */
 
 import { parseQuantity } from '../../../language/quantity.js';
-import { type Setting, withInherited } from '../../../scenario/settings.js';
+import { type Override, withInherited } from '../../../scenario/settings.js';
 import { accepts, type ScenarioFile, sweepOf } from '../../../scenario/source.js';
 import { written } from '../../../scenario/sweep-values.js';
 import { sweptNumbers } from '../../../scenario/swept-number.js';
@@ -15,7 +15,7 @@ import { type NumberIn, numbersIn, scaled } from '../../../scenario/vary.js';
 /** A scenario file and the settings that override its values. */
 export interface Design {
   readonly source: ScenarioFile;
-  readonly settings: readonly Setting[];
+  readonly settings: readonly Override[];
 }
 
 export interface VariedInput {
@@ -28,7 +28,7 @@ export interface VariedInput {
 interface End {
   /** The new number with its unit. */
   readonly to: string;
-  readonly settings: readonly Setting[];
+  readonly settings: readonly Override[];
 }
 
 const FACTORS = [0.8, 1.2];
@@ -92,7 +92,7 @@ function endsOf(values: readonly string[], path: string): readonly (readonly Num
 }
 
 /** Rescales the other shares of a client's operation mix, so that the total stays 100 %. */
-export function withMix(changed: Setting, values: readonly Setting[]): readonly Setting[] {
+export function withMix(changed: Override, values: readonly Override[]): readonly Override[] {
   const [mix] = MIX.exec(changed.path) ?? [];
   const others = values.filter(
     ({ path }) => mix !== undefined && path.startsWith(mix) && path !== changed.path,

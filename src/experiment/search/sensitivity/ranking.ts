@@ -1,7 +1,7 @@
 /** Repeats a command with one input at a time off by about 20 %, and ranks the inputs by their effect on the answer. */
 
 import type { Answer, Sensitivity } from '../../../analysis/results/sensitivity.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import type { Runner } from '../../run/runs.js';
 import { settingText } from '../../run/seeds.js';
 import type { VariedInput } from './inputs.js';
@@ -9,7 +9,7 @@ import type { VariedInput } from './inputs.js';
 interface Ranking<Input> extends Omit<Sensitivity, 'guesses'> {
   readonly guesses: readonly Input[];
   /** Returns `undefined` if a run is lost or interrupted. Effects are compared lexicographically. */
-  answer(settings: readonly Setting[], input: Input): Promise<Changed | undefined>;
+  answer(settings: readonly Override[], input: Input): Promise<Changed | undefined>;
 }
 
 type Changed = Answer & { readonly shown: boolean; readonly effect: readonly number[] };

@@ -5,7 +5,7 @@ import type { Range } from '../../../analysis/stats/crossing/range.js';
 import { valueBetween } from '../../../analysis/stats/crossing/range.js';
 import { TOTAL_MAX } from '../../../scenario/keys/shared.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import { written } from '../../../scenario/sweep-values.js';
 import { sweptNumbers } from '../../../scenario/swept-number.js';
 import { textOf, type Varied } from '../../../scenario/vary.js';
@@ -17,7 +17,7 @@ import type { Describe } from './outcome.js';
 export interface Axis {
   readonly parameter: SizingResult['parameter'];
   readonly range: Omit<Range, 'precision'>;
-  readonly settingsAt: (number: number) => readonly Setting[];
+  readonly settingsAt: (number: number) => readonly Override[];
   readonly describe: Describe;
   /** Why the range is narrower than the one that was requested. */
   readonly notes?: readonly string[];

@@ -12,7 +12,7 @@ import type { Crossing } from '../../../analysis/stats/crossing.js';
 import { greatest } from '../../../kernel/collect.js';
 import { costsIn, estimateCost } from '../../../scenario/expectations/cost.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import { periodOf } from '../../explain/aggregate.js';
 import { contradiction, nextCheaperOf } from './bracket.js';
 import { conflictIn, isUnused } from './conflict.js';
@@ -52,7 +52,7 @@ export interface TestedValue {
   /** The scenario of the runs, before any times were chosen. */
   readonly stated: Scenario;
   /** The settings that give the file the times of the runs that show the verdict. */
-  readonly times: readonly Setting[];
+  readonly times: readonly Override[];
   /** Set once the verdict is that of `foretell run`. */
   readonly followUp?: FollowUp;
   /** The duration of each run in ns. It exceeds `requestedDuration` if the runs were lengthened. */

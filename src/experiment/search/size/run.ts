@@ -10,7 +10,7 @@ import type { AnyModel } from '../../../model/model.js';
 import { currencyIn } from '../../../scenario/price.js';
 import { resizedBy } from '../../../scenario/resized.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import { ifMistake, type ScenarioFile } from '../../../scenario/source.js';
 import { trafficOf } from '../../explain/traffic.js';
 import { theoryOf } from '../../predict/theory.js';
@@ -59,7 +59,7 @@ export interface SizingRequest {
  * A loss that a design must survive: its settings and, if each zone or region is lost in turn, the one that is lost.
  */
 export interface Loss {
-  readonly fixed: readonly Setting[];
+  readonly fixed: readonly Override[];
   readonly place?: string;
 }
 
@@ -72,7 +72,7 @@ export interface Sized
 export interface Sizing extends Pick<SizingOptions, 'isEndless'> {
   readonly source: ScenarioFile;
   /** Settings that are the same for all values, including the bounds. */
-  readonly fixed: readonly Setting[];
+  readonly fixed: readonly Override[];
   readonly axis: Axis;
   readonly request: SizingRequest;
   /** The command that repeats the search. The default is `size`. */

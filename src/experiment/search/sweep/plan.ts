@@ -8,7 +8,7 @@ import type { SweepParameter, SweepPoint } from '../../../analysis/results/sweep
 import { UsageError } from '../../../kernel/thrown.js';
 import type { SweptPath } from '../../../scenario/read/sweep.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import type { LoadedScenario, ScenarioFile } from '../../../scenario/source.js';
 import { SEEDS } from '../../verdict/constants.js';
 import { isOpenEnded, type SeedOptions, seedsRequested } from '../../verdict/until-ci.js';
@@ -46,7 +46,7 @@ export interface SweepPlan {
 }
 
 export interface PlannedPoint extends Pick<SweepPoint, 'at'> {
-  readonly settings: readonly Setting[];
+  readonly settings: readonly Override[];
   readonly loaded: LoadedScenario;
 }
 

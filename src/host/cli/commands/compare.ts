@@ -17,7 +17,7 @@ import { budgetOf, withBudget } from '../../../experiment/verdict/budget.js';
 import type { SeedOptions } from '../../../experiment/verdict/until-ci.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { withCommonTimeouts } from '../../../scenario/defaults/apply.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { exitOf, UsageError } from '../exit.js';
@@ -111,7 +111,7 @@ function assumptionsOfBoth(loaded: ScenarioPair<LoadedScenario>): Assumption[] {
 function namesOf(
   files: ScenarioPair<string>,
   loaded: ScenarioPair<LoadedScenario>,
-  settings: readonly Setting[],
+  settings: readonly Override[],
 ): ScenarioPair<string> {
   const labels = labelsOf(settings.map(({ path }) => path));
   const set = settings.map(({ value }, i) => `${labels[i]} ${value}`).join(', ');

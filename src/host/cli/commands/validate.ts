@@ -5,7 +5,7 @@ import { variations } from '../../../experiment/hunt/run.js';
 import { planSweep } from '../../../experiment/search/sweep/plan.js';
 import type { Problem } from '../../../language/problem.js';
 import type { Ignored } from '../../../scenario/changes.js';
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import { openScenario, ScenarioError } from '../../files/scenario-file.js';
 import { printError, printJson, printText } from '../../files/terminal.js';
 import { EXIT } from '../exit.js';
@@ -40,7 +40,7 @@ export async function validate(
  * Loads the file with its models, and the variants that `sweep` and `hunt` would load before their first run. With
  * `stated` settings, it loads only the scenario that `run` would.
  */
-async function inspect(file: string, stated: readonly Setting[]) {
+async function inspect(file: string, stated: readonly Override[]) {
   try {
     const source = openScenario(file);
     const loaded = await source.load(stated);

@@ -20,7 +20,7 @@ import type { Problem } from '../../../language/problem.js';
 import { modelsOf } from '../../../scenario/family.js';
 import { parseVariant } from '../../../scenario/parse.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { copiesAfter, type Setting, valuesIn } from '../../../scenario/settings.js';
+import { copiesAfter, type Override, valuesIn } from '../../../scenario/settings.js';
 import { NO_MODEL_FILES } from '../../../scenario/source.js';
 import type { Reply, Request } from '../messages.js';
 import { metricsOf } from './metrics.js';
@@ -79,7 +79,7 @@ function startOf(scenario: Scenario): Scenario {
   return { ...plain, clients, duration, faults: plain.faults.filter(({ at }) => at < duration) };
 }
 
-function parse({ file, text, data, varied }: PendingRequest, settings: readonly Setting[]) {
+function parse({ file, text, data, varied }: PendingRequest, settings: readonly Override[]) {
   const files = new Map(data);
   return parseVariant(text, {
     file,

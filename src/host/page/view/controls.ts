@@ -1,12 +1,12 @@
 /** The controls for parameters. Each value can be typed or chosen, and each number in it has a slider. */
-import type { Setting } from '../../../scenario/settings.js';
+import type { Override } from '../../../scenario/settings.js';
 import { type NumberIn, numbersIn, textOf } from '../../../scenario/vary.js';
 import { html, refill } from '../dom.js';
 import type { Parameter, ParameterGroup } from '../messages.js';
 import { slider } from './slider.js';
 
 /** Writes values into the scenario. */
-export type Change = (settings: readonly Setting[]) => void;
+export type Change = (settings: readonly Override[]) => void;
 
 /** A value of up to this many characters fits next to its slider. */
 const SHORT_MAX = 14;
