@@ -37,7 +37,8 @@ const ACTIONS = {
   'inputs incomplete': 'Repeat the command, and let it finish.',
   interrupted: 'Repeat the command, and let it finish.',
   shortened: 'Repeat the command, and let it finish.',
-  'other version': 'Repeat the hunt that found the failure, or replay the file with the version that wrote it.',
+  'other version':
+    'Repeat the hunt that found the failure, or replay the file with the version that wrote it.',
   dilution: 'Add `in every` to the bound.',
   sqlErrors: 'Correct the statement or the schema, unless the program expects the error.',
   uncontrolled: 'Remove the named source of nondeterminism.',
