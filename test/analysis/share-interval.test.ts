@@ -1,4 +1,4 @@
-/** The interval of a share whose failures come in bursts. Its coverage is in `experiment/aggregate/share-coverage.slow.test.ts`. */
+/** The interval of a share whose failures come in bursts. Its coverage is in `experiment/verdict/statistics/share-coverage.slow.test.ts`. */
 import { expect, test } from 'vitest';
 import { shareInterval, shareSample } from '../../src/analysis/stats/share-interval.js';
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { agree, ordersLoop } from '../../bench/orders/loop.js';
-import { resultOf } from '../experiment/result-of.js';
+import { resultOf } from '../support/result-of.js';
 
 test('the hand-written loop measures the same p50 and p99 as the scenario, unless it has too few threads', () => {
   const text = readFileSync(new URL('../../scenarios/services/orders.yaml', import.meta.url), 'utf8');

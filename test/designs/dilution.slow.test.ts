@@ -1,6 +1,6 @@
 /**
  * A variant of a design that fails during a fault still fails if the run is ten times as long.
- * Only campaigns make these runs. `experiment/stopping.slow.test.ts` has a small case.
+ * Only campaigns make these runs. `experiment/verdict/stopping.slow.test.ts` has a small case.
  */
 import { describe, expect, test } from 'vitest';
 import { seedsOf } from '../../src/experiment/run/simulate.js';

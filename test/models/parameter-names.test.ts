@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { count, delay, delays, duration } from '../../src/model/index.js';
 import type { ParamSpec } from '../../src/model/params.js';
-import { models } from '../experiment/queues.js';
+import { models } from '../support/queues.js';
 
 type Described = { readonly name: string; readonly params: Readonly<Record<string, ParamSpec>> };
 

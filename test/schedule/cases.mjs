@@ -27,13 +27,13 @@ export const PARTS = {
   'full/campaigns/advice/advice': 17,
   'full/campaigns/bad-input/bad-input': 4,
   'full/campaigns/postgres/bugs': 9,
-  'full/compiled/equality': 4,
   'full/designs/designs': 3,
   'full/designs/dilution': 3,
   'full/experiment/collapse/stable': 6,
   'full/generator/campaigns': 11,
   'full/generator/healthy': 4,
   'full/host/page/browser': 9,
+  'full/sim/compiled/equality': 4,
 };
 
 /** These campaigns measure costs, and have no result that could be wrong. */

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { evaluateConvergence } from '../../../src/analysis/check/converges.js';
 import type { ContentsRecord, FaultRecord, RunRecord } from '../../../src/analysis/run-record.js';
-import { fault, record, scenario } from '../../experiment/runs.js';
+import { fault, record, scenario } from '../../support/runs.js';
 import { type Brief, MS } from '../operations.js';
 
 type Member = ContentsRecord['members'][number];

@@ -6,6 +6,7 @@ import type { RunRecord } from '../../../src/analysis/run-record.js';
 import type { Expectation } from '../../../src/scenario/expectations/index.js';
 import { evaluate } from '../../../src/scenario/expectations/index.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
+import { recordOperations } from '../../support/record.js';
 import {
   bound,
   clientGroup,
@@ -17,8 +18,7 @@ import {
   record,
   scenario,
   violation,
-} from '../../experiment/runs.js';
-import { recordOperations } from '../../support/record.js';
+} from '../../support/runs.js';
 import { MS, operation } from '../operations.js';
 
 function evaluated(

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { evaluateProgress } from '../../../src/analysis/check/progress.js';
 import type { FaultRecord } from '../../../src/analysis/run-record.js';
 import type { ClientGroup } from '../../../src/sim/workload/client-group.js';
-import { clientGroup, fault, record, scenario } from '../../experiment/runs.js';
+import { clientGroup, fault, record, scenario } from '../../support/runs.js';
 import { type Brief, MS } from '../operations.js';
 
 /** Evaluates the expectation on a run of one second. */

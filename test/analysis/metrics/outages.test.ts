@@ -5,8 +5,8 @@ import { describe, expect, test } from 'vitest';
 import type { Operation } from '../../../src/analysis/history/history.js';
 import { findGaps } from '../../../src/analysis/metrics/outages.js';
 import type { FaultRecord } from '../../../src/analysis/run-record.js';
-import { fault } from '../../experiment/runs.js';
 import { recordOperations } from '../../support/record.js';
+import { fault } from '../../support/runs.js';
 import { type Brief, MS, operation, operations } from '../operations.js';
 
 const END = 1000 * MS;

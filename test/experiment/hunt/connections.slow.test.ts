@@ -15,9 +15,9 @@ import { isListener } from '../../../src/sim/workload/client-group.js';
 import type { World } from '../../../src/sim/world/world.js';
 import { read } from '../../campaigns/agreement/cases.js';
 import { ofSessions, serverConnections } from '../../scenario/arbitrary-policy.js';
+import { CHAT, POOLS } from '../../support/connections.js';
 import { effort } from '../../support/effort.js';
 import { models } from '../../support/small-scenario.js';
-import { CHAT, POOLS } from '../connections.js';
 
 const small = { warmUp: '0s', 'clients.users.arrivals': 'poisson(10/s)' };
 const chat = read(CHAT, {

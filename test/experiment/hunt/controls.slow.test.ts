@@ -8,8 +8,8 @@ import { minimalText, minimise } from '../../../src/experiment/hunt/minimal.js';
 import { parsed } from '../../support/evaluated.js';
 import { once } from '../../support/once.js';
 import { scenarioOf as fileOf } from '../../support/small-scenario.js';
-import { explainedRun, models, scenarioOf } from '../chain/explained.js';
-import { HASTY } from '../chain/hasty.js';
+import { explainedRun, models, scenarioOf } from '../explain/chain/explained.js';
+import { HASTY } from '../explain/chain/hasty.js';
 
 const signature = 'linearizable(app)';
 

@@ -9,7 +9,7 @@ import { runOne } from '../../../src/experiment/run-one.js';
 import { evaluate } from '../../../src/scenario/expectations/index.js';
 import type { Evidence } from '../../../src/scenario/expectations/keyword.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
-import { explainedRun } from '../chain/explained.js';
+import { explainedRun } from '../explain/chain/explained.js';
 import { casesIn, failuresIn, models, parsed, seedsUpTo } from './own-models.js';
 
 const file = (model: string, more = '', condition = 'all-agree') => `

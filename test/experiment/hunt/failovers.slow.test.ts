@@ -9,7 +9,7 @@ import { parseScenario } from '../../../src/host/builtin.js';
 import { contradictionsIn } from '../../../src/scenario/never.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import { models as builtin } from '../../support/small-scenario.js';
-import { explainedRun } from '../chain/explained.js';
+import { explainedRun } from '../explain/chain/explained.js';
 import { arbiter, type Flaw, store } from './primary-backup.js';
 
 const MS = 1e6;

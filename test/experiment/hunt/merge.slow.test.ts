@@ -11,7 +11,7 @@ import type { LostRun } from '../../../src/experiment/run/job.js';
 import { seedAt, seedIndex, shardOf } from '../../../src/experiment/run/seeds.js';
 import { sumDigests } from '../../../src/kernel/digest.js';
 import { SECOND } from '../../../src/kernel/time.js';
-import { scenario } from '../runs.js';
+import { scenario } from '../../support/runs.js';
 
 const KINDS = ['partition', 'crash', 'pause', 'disk'];
 const CONDITIONS = ['a snapshot is installed', 'a vote is lost', 'a leader is elected'];

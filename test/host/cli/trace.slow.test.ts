@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { LOST_WRITE } from '../../experiment/chain/explained.js';
+import { LOST_WRITE } from '../../experiment/explain/chain/explained.js';
 import { foretellIn } from '../../support/foretell.js';
 
 const CLI = new URL('../../../dist/bundle/cli.js', import.meta.url).pathname;

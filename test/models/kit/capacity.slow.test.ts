@@ -1,9 +1,9 @@
 /** Service times, connections and the replication lag, which all stores share. */
 import { describe, expect, test } from 'vitest';
-import { parsed as scenarioOf } from '../../experiment/queues.js';
 import { decided } from '../../support/decided.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
 import { metered } from '../../support/metered.js';
+import { parsed as scenarioOf } from '../../support/queues.js';
 import { jobsIn } from '../../support/record.js';
 
 const system = (model: string, count: number, params: string, more = '') => `duration: 4s

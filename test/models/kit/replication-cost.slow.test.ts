@@ -9,10 +9,10 @@
 import { describe, expect, test } from 'vitest';
 import { nodesIn } from '../../../src/analysis/metrics/of-record.js';
 import { measuredPeriod } from '../../../src/analysis/record/grid.js';
-import { parsed, resultOf } from '../../experiment/queues.js';
 import { estimated } from '../../generator/estimated.js';
 import { evaluated } from '../../support/evaluated.js';
 import { metered } from '../../support/metered.js';
+import { parsed, resultOf } from '../../support/queues.js';
 
 interface Store {
   readonly model: string;

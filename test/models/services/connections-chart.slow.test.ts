@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { createRenderer } from '../../../reports/pages/render.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { runOne } from '../../../src/experiment/run-one.js';
-import { CHAT } from '../../experiment/connections.js';
 import { layoutProblems, vegaLite } from '../../reports/charts/contract.js';
 import { chooseCharts, stepsOf } from '../../support/charts.js';
+import { CHAT } from '../../support/connections.js';
 import { parsed } from '../../support/evaluated.js';
 import { models } from '../../support/small-scenario.js';
 

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { station as exampleStation } from '../../../models/examples/station.js';
 import { simulateAndFollow } from '../../../src/experiment/run/span-tracing.js';
 import { OWN_QUEUE, type Request } from '../../../src/model/index.js';
-import { parsed, resultOf } from '../../experiment/queues.js';
 import { hopsOf, scenarioWith } from '../../sim/spans/followed.js';
+import { parsed, resultOf } from '../../support/queues.js';
 import { type Ctx, modelOf } from '../../support/world.js';
 
 test('requests that wait for a server count as the queue of the balancer', () => {

@@ -7,8 +7,8 @@ import { keyOf } from '../../../models/kit/partitioners/index.js';
 import { consistentHash, type RingRule } from '../../../models/traffic/load-balancer/pick/ring.js';
 import { RINGS } from '../../../models/traffic/load-balancer/pick.js';
 import type { Request } from '../../../src/model/index.js';
-import { parsed, resultOf } from '../../experiment/queues.js';
 import { evaluated } from '../../support/evaluated.js';
+import { parsed, resultOf } from '../../support/queues.js';
 import { balance } from './rig.js';
 
 const HAPROXY = RINGS['haproxy@2.6'];

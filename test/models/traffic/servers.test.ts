@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { leadership } from '../../../reports/charts/leadership.js';
 import { fewerNodes } from '../../../src/experiment/hunt/candidates/nodes.js';
-import { models, parsed } from '../../experiment/queues.js';
+import { models, parsed } from '../../support/queues.js';
 import { balance, every } from './rig.js';
 
 const balanced = (params: string) =>

@@ -7,9 +7,9 @@ import { createRenderer } from '../../../reports/pages/render.js';
 import { boundSeriesOf } from '../../../src/experiment/explain/group-sizes/bound-series.js';
 import { summarise } from '../../../src/experiment/run/summary.js';
 import { MS } from '../../analysis/operations.js';
-import { bound, content, many, record, scenario } from '../../experiment/runs.js';
 import { scenarioWith, service } from '../../sim/spans/followed.js';
 import { concluded } from '../../support/charts.js';
+import { bound, content, many, record, scenario } from '../../support/runs.js';
 import { smallRun } from '../pages/fixture-edges.js';
 import { layoutProblems, rowsIn, titleOf, vegaLite } from './contract.js';
 

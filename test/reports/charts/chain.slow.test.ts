@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { spaceTime } from '../../../reports/charts/space-time.js';
 import { createRenderer } from '../../../reports/pages/render.js';
-import { explained, LOST_WRITE } from '../../experiment/chain/explained.js';
-import { PAXOS } from '../../experiment/chain/paxos.js';
+import { explained, LOST_WRITE } from '../../experiment/explain/chain/explained.js';
+import { PAXOS } from '../../experiment/explain/chain/paxos.js';
 import { layoutProblems, vegaLite } from './contract.js';
 
 test.each([

@@ -1,6 +1,6 @@
 /** The overview reports what was saturated, and which failures a fault does or does not explain. */
 import { describe, expect, test } from 'vitest';
-import { explained } from '../../experiment/chain/explained.js';
+import { explained } from '../../experiment/explain/chain/explained.js';
 import { service } from '../../sim/spans/followed.js';
 import { periodsOf, valuesOf } from '../../support/phases.js';
 import { diagnose } from './diagnose.js';

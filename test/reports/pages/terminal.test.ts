@@ -18,7 +18,7 @@ import {
   record,
   scenario,
   violation,
-} from '../../experiment/runs.js';
+} from '../../support/runs.js';
 import { stationRun } from './fixture-stations.js';
 
 const p99 = bound(

@@ -1,6 +1,6 @@
 /**
  * Chooses the engine of a run. The compiled tier gets it only if every key declares that it `compiles`, and everything else
- * is in the lists here or in those of the lowering of its model. Give each new setting values in `test/compiled/systems.ts`.
+ * is in the lists here or in those of the lowering of its model. Give each new setting values in `test/sim/compiled/systems.ts`.
  */
 
 import type { RunRecord } from '../../../analysis/run-record.js';

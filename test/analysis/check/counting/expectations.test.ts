@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import type { ExpectedCountingChecker } from '../../../../src/analysis/history/counting-names.js';
 import type { Json, Operation } from '../../../../src/analysis/history/history.js';
 import { evaluate } from '../../../../src/scenario/expectations/index.js';
-import { clientGroup, content, record, scenario } from '../../../experiment/runs.js';
 import { metricsOfOperations } from '../../../support/record.js';
+import { clientGroup, content, record, scenario } from '../../../support/runs.js';
 import { MS, operation } from '../../operations.js';
 
 type Step = readonly [f: string, input: Json, output: Json];
