@@ -22,7 +22,8 @@ const TEMPORARY = new Set(['LOADING', 'BUSY', 'TRYAGAIN', 'CLUSTERDOWN', 'UNBLOC
 export function watchRefusals(address: string): Refusals {
   const lasting = new AbortController();
   let last: UsageError | undefined;
-  let [firstAt, lastAt] = [-Infinity, -Infinity];
+  let firstAt = -Infinity;
+  let lastAt = -Infinity;
   return {
     note(error) {
       const reason = reasonOf(error);
