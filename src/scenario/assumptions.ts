@@ -10,7 +10,7 @@ import { durationNotation } from '../language/quantity-format.js';
 import type { Tree } from '../language/setting.js';
 import type { Fault } from '../sim/faults/index.js';
 import { rttBetween } from '../sim/places/regions.js';
-import { gcOmissions } from './gc-notes.js';
+import { gcOmissions } from './pods/gc-notes.js';
 import { clientTree, nodeTree } from './print.js';
 import { defaultSettings } from './read/params.js';
 import { slotsOf } from './resized.js';

@@ -159,7 +159,7 @@ test.each([
   ['src/kernel', 'src/kernel/x.ts', "import '../sim/world/world.js';"],
   ['src/kernel', 'src/kernel/x.ts', "import type { World } from '../sim/world/world.js';"],
   ['src/kernel', 'src/kernel/x.ts', "type World = import('../sim/world/world.js').World;"],
-  ['verdicts', 'src/experiment/verdict/x.ts', "import './hazards/memory.js';"],
+  ['verdicts', 'src/experiment/verdict/x.ts', "import './hazards/pods/memory.js';"],
   ['verdicts', 'src/experiment/verdict/x.ts', "import '../../model/extensions.js';"],
   ['evaluation', 'src/experiment/verdict/bounds/x.ts', "import '../trials.js';"],
   ['models', 'models/caching/x.ts', "export * from '../traffic/family.js';"],

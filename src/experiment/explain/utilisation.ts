@@ -18,6 +18,7 @@ import { SLOTS } from '../../sim/world/listener.js';
 import { fillOf } from '../run/batch-resources.js';
 import { changeOf, type Period } from '../run/constant-load.js';
 import { isExempt, relevantResources } from '../run/key-classes.js';
+import { isMostlyBase } from './pods.js';
 
 /** A utilisation above this differs from 100 % only by rounding errors. */
 const FULL = 1 - 1e-9;
@@ -94,18 +95,6 @@ export function busiestOf(
     ),
     shareOf,
   );
-}
-
-/**
- * Whether the resource is memory whose use says little about the load: the work adds less than the base, and less than
- * is still free. A garbage collector keeps its heap resident at any load.
- */
-function isMostlyBase({ nodes }: Scenario, resource: ResourceMetrics): boolean {
-  if (!resource.isMemory) return false;
-  const { memory, gc } = nodes.find(({ name }) => name === resource.group)!.runtime!;
-  const used = utilisationOf(resource) ?? 0;
-  const base = memory!.base / resource.capacity;
-  return gc !== undefined || used - base < Math.min(base, 1 - used);
 }
 
 /**

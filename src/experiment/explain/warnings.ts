@@ -7,7 +7,7 @@ import type { Evaluator } from '../verdict/evaluator.js';
 import { placementChoices } from '../verdict/hazards/choices.js';
 import { drainWarnings } from '../verdict/hazards/drains.js';
 import { lostWorkWarnings } from '../verdict/hazards/lost-work.js';
-import { memoryWarnings } from '../verdict/hazards/memory.js';
+import { memoryWarnings } from '../verdict/hazards/pods/memory.js';
 import { unmeasuredWarnings } from '../verdict/hazards/unmeasured-clients.js';
 import { seedsFor } from '../verdict/stopping.js';
 

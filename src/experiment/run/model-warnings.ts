@@ -1,7 +1,7 @@
 /** The warnings about models and their settings. */
 
 import type { Warning } from '../../analysis/warnings.js';
-import { gcWarnings } from '../../scenario/gc-notes.js';
+import { gcWarnings } from '../../scenario/pods/gc-notes.js';
 import { unreceivedWarnings } from '../../scenario/received.js';
 import type { RunFindings, Scenario } from '../../scenario/scenario.js';
 import { unfinishedPlans } from './model-plans.js';

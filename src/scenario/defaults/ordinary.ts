@@ -1,16 +1,14 @@
 /** Completes a parsed scenario with the defaults of an ordinary deployment, which depend on the whole file. */
 
 import type { Node } from '../../language/document.js';
-import { printMemory } from '../../language/pod-quantity.js';
 import { percentNotation } from '../../language/quantity-format.js';
 import { isNull, type PathProblem } from '../../language/section.js';
 import { consumerParamsOf } from '../../model/extensions.js';
-import { THREADS } from '../../sim/pods/resources.js';
 import { type ClientGroup, isListener } from '../../sim/workload/client-group.js';
 import { groupsCalledBy } from '../called-groups.js';
 import { isStatistical } from '../expectations/bounded.js';
-import { visible } from '../read/params.js';
-import type { NodeGroup, Scenario } from '../scenario.js';
+import { unstatedMemory } from '../pods/defaults.js';
+import type { Scenario } from '../scenario.js';
 import { nodeIn } from '../settings.js';
 import { sizesIn } from '../sizes.js';
 import type { Models } from '../source.js';
@@ -98,16 +96,6 @@ function unstatedLoad(
   return isMixed
     ? [{ section: 'clients', group: name, path: ['operations'], text, watch: { kind: 'load' } }]
     : [];
-}
-
-function unstatedMemory({ name, params, runtime }: NodeGroup, modelOf: ModelOf): readonly Unstated[] {
-  const { perRequest = 0, perWaiting } = runtime?.memory ?? {};
-  if (perRequest === 0 || perWaiting !== undefined) return [];
-  if (modelOf(name).resources?.(visible(params))[THREADS] === undefined) return [];
-  const path = ['runtime', 'memory', 'perWaiting'];
-  return [
-    { section: 'nodes', group: name, path, text: printMemory(perRequest), watch: { kind: 'waiting memory' } },
-  ];
 }
 
 /** Unlimited bandwidth can decide an answer only if the file states sizes. */

@@ -36,11 +36,11 @@ import type { StructuredSpec } from '../../model/structured.js';
 import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
 import { unusedParams } from '../applies-when.js';
 import type { ScenarioContext } from '../context.js';
+import { fractionalCoresHint, resourceHint } from '../pods/resource-hints.js';
 import type { ParamSetting } from '../scenario.js';
 import { afterReset, isTolerated, reportNoEffect, tolerate } from './no-effect.js';
 import { defaultSection, isSection, readSection, type SectionSpec } from './params/sections.js';
 import { NO_STRUCTURE, readStructured } from './params/structured.js';
-import { fractionalCoresHint, resourceHint } from './resource-hints.js';
 
 type Setting =
   { readonly ok: true; readonly value: ParamSetting } | { readonly ok: false; readonly problem: Reported };

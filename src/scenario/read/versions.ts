@@ -11,8 +11,8 @@ import type { ScenarioContext } from '../context.js';
 import type { NODE } from '../keys/node.js';
 import { VERSION } from '../keys/node.js';
 import type { NodeGroup, Version } from '../node-group.js';
+import { checkLeakOfVersion } from '../pods/read-memory.js';
 import { calleesOf } from '../policy-usage.js';
-import { checkLeakOfVersion } from './memory.js';
 import { reportInapplicable, reportNoEffect } from './no-effect.js';
 import { readParams, visible } from './params.js';
 

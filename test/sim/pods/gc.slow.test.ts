@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { estimate } from '../../../src/experiment/predict/estimate/estimate.js';
 import { simulateAndFollow } from '../../../src/experiment/run/span-tracing.js';
 import { assumptionsOf } from '../../../src/scenario/assumptions.js';
-import { gcWarnings } from '../../../src/scenario/gc-notes.js';
+import { gcWarnings } from '../../../src/scenario/pods/gc-notes.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
 import { MS } from '../../support/scenario.js';

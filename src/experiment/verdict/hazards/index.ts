@@ -10,8 +10,8 @@ import type { Expectation } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { CORES, CPU_LIMIT } from '../../../sim/pods/resources.js';
 import type { RunSummary } from '../../run/summary.js';
-import { leakReasons } from './memory.js';
-import { rareEventFor } from './rare-events.js';
+import { leakReasons } from './pods/memory.js';
+import { rareEventFor } from './pods/rare-events.js';
 import { type ModelFacts, unaddressedIn, unsettledReasons } from './unfinished-work.js';
 import { unpushedFor } from './unpushed-messages.js';
 

@@ -5,7 +5,7 @@ import type { RunRecord } from '../../../analysis/run-record.js';
 import { greatest } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { hasConstantLoad } from '../../run/constant-load.js';
-import { crashLoopReasons, leakReasons } from './memory.js';
+import { crashLoopReasons, leakReasons } from './pods/memory.js';
 
 export type ModelFacts = { readonly [K in 'pods' | 'misfits']?: RunRecord[K] | undefined };
 

@@ -16,10 +16,10 @@ import {
 import type { ScenarioContext } from '../context.js';
 import type { NODE } from '../keys/node.js';
 import type { NodeGroup } from '../node-group.js';
-import { readGc } from './gc.js';
-import { readMemoryUse } from './memory.js';
-import { reportNoEffect } from './no-effect.js';
-import { visible } from './params.js';
+import { reportNoEffect } from '../read/no-effect.js';
+import { visible } from '../read/params.js';
+import { readGc } from './read-gc.js';
+import { readMemoryUse } from './read-memory.js';
 
 interface Owner {
   readonly path: string;

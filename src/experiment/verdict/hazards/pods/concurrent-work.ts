@@ -4,17 +4,17 @@
  * If each piece of work needs much memory, the peaks of all runs can be identical although the next piece would kill
  * the node. The risk must then be counted in pieces of work.
  */
-import type { PodUse } from '../../../analysis/results/pods.js';
-import { mean } from '../../../analysis/stats/interval.js';
-import { studentCdf } from '../../../analysis/stats/student.js';
-import { sumOf } from '../../../kernel/collect.js';
-import { pow } from '../../../kernel/math.js';
-import { followsSchedule } from '../../../model/extensions.js';
-import { modelOf } from '../../../scenario/model-of.js';
-import { deliveryLimitOf } from '../../../scenario/read/nodes.js';
-import { visible } from '../../../scenario/read/params.js';
-import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
-import { waitingShareOf } from '../../../sim/pods/memory-use.js';
+import type { PodUse } from '../../../../analysis/results/pods.js';
+import { mean } from '../../../../analysis/stats/interval.js';
+import { studentCdf } from '../../../../analysis/stats/student.js';
+import { sumOf } from '../../../../kernel/collect.js';
+import { pow } from '../../../../kernel/math.js';
+import { followsSchedule } from '../../../../model/extensions.js';
+import { modelOf } from '../../../../scenario/model-of.js';
+import { deliveryLimitOf } from '../../../../scenario/read/nodes.js';
+import { visible } from '../../../../scenario/read/params.js';
+import type { NodeGroup, Scenario } from '../../../../scenario/scenario.js';
+import { waitingShareOf } from '../../../../sim/pods/memory-use.js';
 
 type Room = NonNullable<NonNullable<PodUse['memory']>['room']>;
 

@@ -1,16 +1,16 @@
 /** Finds a rare event that the runs may have missed, and that would break a bound: a kill, or a long pause. */
 
-import type { ExpectationReason } from '../../../analysis/results/expectation-reason.js';
-import type { PodUse } from '../../../analysis/results/pods.js';
-import { mean } from '../../../analysis/stats/interval.js';
-import { roundUp } from '../../../analysis/stats/round-up.js';
-import { studentCdf } from '../../../analysis/stats/student.js';
-import { greatest, sumOf } from '../../../kernel/collect.js';
-import { SECOND } from '../../../kernel/time.js';
-import { boundedBy, isLowerBetter, isStatistical } from '../../../scenario/expectations/bounded.js';
-import { type Expectation, isMetric } from '../../../scenario/expectations/index.js';
-import type { Scenario } from '../../../scenario/scenario.js';
-import { KILL, PAUSE_BACKLOG_FACTOR, PAUSES_NEEDED } from '../constants.js';
+import type { ExpectationReason } from '../../../../analysis/results/expectation-reason.js';
+import type { PodUse } from '../../../../analysis/results/pods.js';
+import { mean } from '../../../../analysis/stats/interval.js';
+import { roundUp } from '../../../../analysis/stats/round-up.js';
+import { studentCdf } from '../../../../analysis/stats/student.js';
+import { greatest, sumOf } from '../../../../kernel/collect.js';
+import { SECOND } from '../../../../kernel/time.js';
+import { boundedBy, isLowerBetter, isStatistical } from '../../../../scenario/expectations/bounded.js';
+import { type Expectation, isMetric } from '../../../../scenario/expectations/index.js';
+import type { Scenario } from '../../../../scenario/scenario.js';
+import { KILL, PAUSE_BACKLOG_FACTOR, PAUSES_NEEDED } from '../../constants.js';
 import { isCapped, riskOfKill } from './concurrent-work.js';
 import { byGroup, type Runs } from './memory.js';
 

@@ -10,7 +10,7 @@ import type { Group } from '../../sim/declared-groups.js';
 import { entryCounterOf, type Leak, type MEMORY_USE, type MemoryUse } from '../../sim/pods/memory-use.js';
 import type { ScenarioContext } from '../context.js';
 import type { NODE, VERSION } from '../keys/node.js';
-import { reportNoEffect } from './no-effect.js';
+import { reportNoEffect } from '../read/no-effect.js';
 
 const NOT_COUNTED = {
   needs: 'a model',

@@ -1,16 +1,13 @@
 /** What the runs of a scenario show about memory and restarts, and what they cannot show. */
-import { MEBIBYTE } from '../../../analysis/format.js';
-import type { PodUse } from '../../../analysis/results/pods.js';
-import type { Reason } from '../../../analysis/results/reason.js';
-import type { Result, Row } from '../../../analysis/results/result.js';
-import { mean, meanInterval } from '../../../analysis/stats/interval.js';
-import type { Warning } from '../../../analysis/warnings.js';
-import { greatest } from '../../../kernel/collect.js';
-import { hostsNodes } from '../../../model/control-plane.js';
-import { modelOf } from '../../../scenario/model-of.js';
-import type { Scenario } from '../../../scenario/scenario.js';
-import { changeOf } from '../../run/constant-load.js';
-import { LEAK_HORIZON_S } from '../constants.js';
+import type { PodUse } from '../../../../analysis/results/pods.js';
+import type { Reason } from '../../../../analysis/results/reason.js';
+import type { Warning } from '../../../../analysis/warnings.js';
+import { greatest } from '../../../../kernel/collect.js';
+import { hostsNodes } from '../../../../model/control-plane.js';
+import { modelOf } from '../../../../scenario/model-of.js';
+import type { Scenario } from '../../../../scenario/scenario.js';
+import { changeOf } from '../../../run/constant-load.js';
+import { LEAK_HORIZON_S } from '../../constants.js';
 
 export type Runs = readonly { readonly pods?: readonly PodUse[] | undefined }[];
 
@@ -59,37 +56,4 @@ export function memoryWarnings(scenario: Scenario, runs: Runs): readonly Warning
     ...leaks.map((leak) => ({ ...leak, kind: 'slow leak' as const })),
     ...(unchecked.length === 0 ? [] : [{ kind: 'unchecked memory' as const, groups: unchecked }]),
   ];
-}
-
-/** The mean of the runs' peak memory and restarts. */
-export function podRows(runs: Runs): readonly Row[] {
-  return byGroup(runs).flatMap((uses) => {
-    const row = (metric: string, unit: string, values: readonly number[]): Row => {
-      const interval = meanInterval(values);
-      const ends = { ciLow: interval ? Math.max(0, interval.low) : null, ciHigh: interval?.high ?? null };
-      return {
-        metric,
-        of: uses[0]!.group,
-        operation: 'all',
-        value: mean(values),
-        unit,
-        ...ends,
-        runs: values.length,
-      };
-    };
-    const peaks = uses.flatMap(({ memory }) => (memory ? memory.peak_bytes / MEBIBYTE : []));
-    const restarts = uses.map((use) => use.restarts);
-    return [
-      ...(peaks.length > 0 ? [row('peak memory', 'MiB', peaks)] : []),
-      row('restarts', 'count', restarts),
-    ];
-  });
-}
-
-/** Prefers the run with the seed `shown`, but not if it would hide that other runs have kills. */
-export function podFieldsOf(runs: Runs, shown: string): Pick<Result, 'pods'> {
-  const pods = byGroup(runs).map(
-    (uses) => greatest(uses, ({ seed, killCount }) => 2 * Math.sign(killCount) + Number(seed === shown))!,
-  );
-  return pods.length === 0 ? {} : { pods };
 }

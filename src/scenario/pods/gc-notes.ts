@@ -1,11 +1,11 @@
 /** Says how far the costs of garbage collection in a scenario rest on measurements. */
-import type { Assumption } from '../analysis/results/assumption.js';
-import type { Warning } from '../analysis/warnings.js';
-import { printMemory } from '../language/pod-quantity.js';
-import { MEASURED_HEAP, MIB } from '../sim/pods/collectors.js';
-import { collectorOf } from '../sim/pods/gc-settings.js';
-import { heapLimitOf } from '../sim/pods/heap.js';
-import type { Scenario } from './scenario.js';
+import type { Assumption } from '../../analysis/results/assumption.js';
+import type { Warning } from '../../analysis/warnings.js';
+import { printMemory } from '../../language/pod-quantity.js';
+import { MEASURED_HEAP, MIB } from '../../sim/pods/collectors.js';
+import { collectorOf } from '../../sim/pods/gc-settings.js';
+import { heapLimitOf } from '../../sim/pods/heap.js';
+import type { Scenario } from '../scenario.js';
 
 /** A larger heap gets a warning. */
 const HEAP_TRUSTED_MAX = 4 * MEASURED_HEAP;
