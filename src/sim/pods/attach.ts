@@ -1,4 +1,8 @@
-/** Gives the nodes of a group what their keys `resources` and `runtime` call for. */
+/**
+ * Gives the nodes of a group what their keys `resources` and `runtime` call for.
+ *
+ * docs/contributing/pods.md lists the code of pods in all layers.
+ */
 import type { Group } from '../world/node.js';
 import type { World } from '../world/world.js';
 import { attachMemory } from './attach-memory.js';

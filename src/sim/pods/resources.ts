@@ -1,4 +1,8 @@
-/** The keys `resources` and `runtime` of a node group: what a node is given, and how its process uses it. */
+/**
+ * The keys `resources` and `runtime` of a node group: what a node is given, and how its process uses it.
+ *
+ * docs/contributing/pods.md lists the code of pods in all layers.
+ */
 
 import { printCpu, readCpu } from '../../language/pod-quantity.js';
 import { type DataOf, settings } from '../../language/setting.js';
