@@ -123,7 +123,7 @@ expect: [ ${bound} ]`);
 
   test('is a warning if the selected class does not wait behind it', () => {
     const { verdict, shown } = resultOf('fair', 'p90(users.quiet) < 1min');
-    expect([verdict, shown.evaluator.steadiness.exempt[0]?.of]).toEqual(['pass', 'api']);
+    expect([verdict, shown.evaluator.steadiness.exempt[0]?.group]).toEqual(['pass', 'api']);
   });
 
   test.each([

@@ -37,7 +37,7 @@ test.each([
   ['a crashed node whose requests are retried', { ...CRASH, policy: 'attempts: 5, retry: failed' }, 'cores'],
 ])('a backlog at full load is certain after two runs with %s', (_, options, resource) => {
   const { steadiness } = tracked(service(options));
-  expect(steadiness).toMatchObject({ kind: 'growing', certain: true, of: 'api', resource });
+  expect(steadiness).toMatchObject({ kind: 'growing', backlog: { isCertain: true, group: 'api', resource } });
 });
 
 test.each([

@@ -69,7 +69,10 @@ describe('a backlog', () => {
     ['150 % of its capacity, by measurement', 'poisson(1500/s)', false],
     ['101 % of its capacity, which only calculation can detect', 'poisson(1010/s)', true],
   ])('grows if a server receives %s', (_, arrivals, stated) => {
-    expect(steadinessOf({ arrivals }, { stated })).toMatchObject({ kind: 'growing', of: 'server' });
+    expect(steadinessOf({ arrivals }, { stated })).toMatchObject({
+      kind: 'growing',
+      backlog: { group: 'server' },
+    });
   });
 
   test.each([
@@ -87,7 +90,7 @@ describe('a backlog', () => {
     const limited = { ...lossy, station: 'service: exponential(1ms), queueLimit: 100000' };
     for (const text of [closedLoop, limited]) expect(steadinessOf(text).kind).toBe('too short');
     // Control: without the closed loop or the queue limit, the measured backlog counts as growing.
-    expect(steadinessOf(lossy)).toMatchObject({ kind: 'growing', certain: false });
+    expect(steadinessOf(lossy)).toMatchObject({ kind: 'growing', backlog: { isCertain: false } });
   });
 
   test('grows under processor sharing, where every job is in service', () => {
@@ -194,7 +197,7 @@ describe('a scenario that changes by design', () => {
     });
     expect(steadinessOf(steps(1300))).toMatchObject({
       kind: 'growing',
-      of: 'server',
+      backlog: { group: 'server' },
     });
     expect(steadinessOf(steps(700)).kind).toBe('changing');
     const slow = { duration: '20s', warmUp: '0s', arrivals: 'poisson(700/s)' };

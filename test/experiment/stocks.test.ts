@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { windowStep } from '../../src/analysis/metrics/windows.js';
 import type { Stock } from '../../src/analysis/record/stocks.js';
 import { runOne } from '../../src/experiment/run-one.js';
-import { trackStocks } from '../../src/experiment/verdict/steadiness/stocks.js';
+import { findGrowth } from '../../src/experiment/verdict/steadiness/growth.js';
+import { createObserved } from '../../src/experiment/verdict/steadiness/observations.js';
 import { stream, times } from '../analysis/stats/experiments.js';
 import { levels } from '../analysis/stats/queue-levels.js';
 import { S } from '../support/scenario.js';
@@ -14,7 +15,7 @@ const PLAIN = scenarioOf({});
 const STEP_S = windowStep(PLAIN.duration) / S;
 
 function tracked(levelAt: (second: number) => number, parts: Partial<Stock> = {}, scenario = PLAIN) {
-  const stocks = trackStocks(scenario);
+  const observed = createObserved(scenario, new Map());
   const own = times(40 / STEP_S, (i) => levelAt((i + 1) * STEP_S));
   const stock: Stock = {
     group: 'server',
@@ -25,8 +26,8 @@ function tracked(levelAt: (second: number) => number, parts: Partial<Stock> = {}
     levels: own,
     ...parts,
   };
-  stocks.add({ stocks: [stock], faults: [], stopped: undefined });
-  return stocks;
+  observed.stocks.add({ stocks: [stock], faults: [], stopped: undefined });
+  return { ...observed.stocks, drifts: () => findGrowth(observed).drifts };
 }
 
 const rising = (second: number) => 2 * second;

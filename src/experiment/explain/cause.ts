@@ -259,7 +259,7 @@ function withOverload<Run extends Findings>(
   evaluator.add({ kind: 'finished', summary: { ...summary, evaluations: run.evaluations } });
   const { kind } = evaluator.steadiness.steadiness;
   if (kind !== 'growing')
-    return evaluator.steadiness.stocks.drifts().length > 0 ? { ...run, mayBeOverloaded: true } : run;
+    return evaluator.steadiness.drifts.length > 0 ? { ...run, mayBeOverloaded: true } : run;
   const evaluations = evaluator.expectations().map(({ verdict }, index) => {
     const own = run.evaluations[index]!;
     const bound = withoutWindow(scenario.expect[index]!);

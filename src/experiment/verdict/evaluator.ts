@@ -44,7 +44,6 @@ import { goodputOf, totalOf } from './statistics/goodput.js';
 import { createShares, isSteady } from './statistics/shares.js';
 import { metricsOf } from './statistics/statistics.js';
 import { createTails } from './statistics/tails.js';
-import { growingBacklogOf } from './steadiness/result.js';
 import type { SteadinessTracker } from './steadiness/types.js';
 import { trackSteadiness } from './steadiness.js';
 import { earlyStandardOf, seedsFor, seedsWanted, standardOf } from './stopping.js';
@@ -207,13 +206,13 @@ function behindBacklog(
   const hasOverdueWork =
     boundedBy(expectation)?.unit === 'duration' &&
     bySeed.every(({ evaluation }) => evaluation.durationNeeded !== undefined);
-  const isCounted = growsWith(steadiness, expectation, found.value, scenario);
+  const isCounted = growsWith(steadiness.backlog, expectation, found.value, scenario);
   if (found.qualifiers?.missing !== 'growing' && !hasOverdueWork && !isCounted) return found;
   const { verdict } = found;
   // A maximum that still grows has no value that most runs meet.
   const { observed } = hasOverdueWork || boundedBy(expectation)!.isMaximum ? bySeed[0]!.evaluation : found;
   if (verdict === 'fail' || holds(boundedBy(expectation)!, Infinity)) return { ...found, test: undefined };
-  const reason = { kind: 'backlog', backlog: growingBacklogOf(steadiness), observed } as const;
+  const reason = { kind: 'backlog', backlog: steadiness.backlog, observed } as const;
   // The interval is that of the value so far, which has not decided the bound.
   return {
     ...found,
@@ -376,7 +375,7 @@ function runsWanted(
   const most = runsMax ?? affordable;
   if (bounds.length === 0 || done >= most) return done;
   // A growing backlog fails the scenario whatever the bounds say. One run of a stable queue can look like that.
-  if (steadiness.kind === 'growing') return steadiness.certain ? done : Math.max(2, done);
+  if (steadiness.kind === 'growing') return steadiness.backlog.isCertain ? done : Math.max(2, done);
   const findings = new Map(
     bounds
       .map(

@@ -6,6 +6,7 @@
  */
 
 import { isWithin, stationKey } from '../../analysis/metrics/station.js';
+import type { GrowingBacklog } from '../../analysis/results/steadiness.js';
 import { roundUp } from '../../analysis/stats/round-up.js';
 import { greatest } from '../../kernel/collect.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -25,14 +26,7 @@ import {
 } from './steadiness/observations.js';
 import { queuesOn } from './steadiness/stages.js';
 import { isFilled, isSpared, memoryOf, type StationSums } from './steadiness/station.js';
-import type {
-  Backlog,
-  Queue,
-  Reliability,
-  Spans,
-  Steadiness,
-  SteadinessTracker,
-} from './steadiness/types.js';
+import type { Growth, Queue, Reliability, Spans, Steadiness, SteadinessTracker } from './steadiness/types.js';
 
 /** `loads` holds the load of each node group's stations as stated in the scenario, if it is known. */
 export function trackSteadiness(
@@ -42,32 +36,35 @@ export function trackSteadiness(
   const observed = createObserved(scenario, loads);
   const stages = stageBoundsOf(scenario);
 
-  let found: { growth?: readonly Backlog[]; steadiness?: Steadiness } = {};
+  let found: { growth?: Growth; steadiness?: Steadiness } = {};
   const growth = () => (found.growth ??= findGrowth(observed));
-  const isApart = (backlog: Backlog) =>
+  const isApart = (backlog: GrowingBacklog) =>
     isExempt(observed, backlog) &&
     !selectedClasses(scenario).some(
       ({ client, name }) => reliabilityOf(observed, [backlog], client, undefined, name).growing,
     );
   // A backlog that grows is judged by its trend.
   const queuesOf = (bounds: readonly StageBound[]) =>
-    growth().length > 0 ? [] : bounds.flatMap((each) => queuesOn(observed, each));
+    growth().backlogs.length > 0 ? [] : bounds.flatMap((each) => queuesOn(observed, each));
   return {
     stocks: observed.stocks,
     add(run) {
       observeRun(observed, run);
       found = {};
     },
+    get drifts() {
+      return growth().drifts;
+    },
     get steadiness() {
       found.steadiness ??= steadinessOf(
         observed,
-        growth().filter((each) => !isApart(each)),
+        growth().backlogs.filter((each) => !isApart(each)),
         queuesOf(stages),
       );
       return found.steadiness;
     },
     get exempt() {
-      return growth().filter(isApart);
+      return growth().backlogs.filter(isApart);
     },
 
     spans: (runs) => neededSpans(observed, runs, queuesOf(stages)),
@@ -75,21 +72,21 @@ export function trackSteadiness(
       const own = stages.filter(({ group, measure }) => group === of && measure === operation);
       return own.length > 0 && observed.change === undefined
         ? ofMemories(observed, queuesOf(own))
-        : reliabilityOf(observed, growth(), of, resource, operation);
+        : reliabilityOf(observed, growth().backlogs, of, resource, operation);
     },
   };
 }
 
 function steadinessOf(
   observed: Observed,
-  [fastest]: readonly Backlog[],
+  [fastest]: readonly GrowingBacklog[],
   ofMessages: readonly (Memory & Queue)[],
 ): Steadiness {
   const { scenario, change, runs } = observed;
   const { duration, warmUp } = scenario;
   const why = change?.why;
   const span = duration - warmUp;
-  if (fastest !== undefined) return { kind: 'growing', ...fastest };
+  if (fastest !== undefined) return { kind: 'growing', backlog: fastest };
   if (why !== undefined) return { kind: 'changing', why };
   const { steady: needed, slowest } = neededSpans(observed, runs, ofMessages);
   if (needed <= span || slowest === undefined) return { kind: 'steady' };
@@ -101,12 +98,13 @@ function steadinessOf(
 export const ANY_LENGTH: SteadinessTracker = {
   add() {},
   steadiness: { kind: 'steady' },
+  drifts: [],
   exempt: [],
   stocks: {
     add() {},
     all: () => [],
     examined: () => [],
-    drifts: () => [],
+    riseOf: () => undefined,
     transient: () => 0,
     isStationary: () => true,
     isSaturated: () => false,
@@ -154,7 +152,7 @@ function neededSpans(
 /** See `SteadinessTracker.reliability`. */
 function reliabilityOf(
   observed: Observed,
-  growing: readonly Backlog[],
+  growing: readonly GrowingBacklog[],
   of: string,
   resource?: string,
   operation?: string,
@@ -162,7 +160,7 @@ function reliabilityOf(
   // With changing load, metrics describe these runs only, so no steady state is required.
   if (observed.change !== undefined) return RELIABLE;
   const grows = (station: StationSums) =>
-    growing.some((each) => each.of === station.group && each.resource === station.resource);
+    growing.some((each) => each.group === station.group && each.resource === station.resource);
   const own = resource === undefined ? undefined : observed.stations.get(stationKey(of, resource));
   if (own !== undefined)
     return grows(own) && isSpared(own, operation) ? RELIABLE : ofStations(observed, [own], grows(own));

@@ -33,7 +33,7 @@ import { ALLOWANCE, FRESH_FROM, SEEDS } from './constants.js';
 import { createEvaluator, type Evaluator, type EvaluatorOptions } from './evaluator.js';
 import { unsettledReasons } from './hazards/index.js';
 import { type Outcome, outcomeOf, outcomeOfPeriod, verdictOfReason } from './reasons.js';
-import type { Drift } from './steadiness/stocks.js';
+import type { Drift } from './steadiness/types.js';
 
 /** The driver passes the runs of these seeds to the collector, until it has as many as it wants. */
 export interface Request {
@@ -67,7 +67,7 @@ export const seedsForPass = (trial: Trial): number =>
 export const precautionReach = (trial: Trial): Instant =>
   durationFor(ALLOWANCE.precaution * ceilingOf(trial.scenario), trial);
 
-export const driftsOf = ({ evaluator }: Trial): readonly Drift[] => evaluator.steadiness.stocks.drifts();
+export const driftsOf = ({ evaluator }: Trial): readonly Drift[] => evaluator.steadiness.drifts;
 
 export const isGrowing = ({ evaluator }: Trial): boolean =>
   evaluator.steadiness.steadiness.kind === 'growing';

@@ -44,7 +44,7 @@ export function precisionNote(
   const after = `${what}: ${formatCount(runs, 'run')}`;
   if (worst === undefined) return `${after}: there is no mean latency`;
   if (steadiness?.kind === 'growing')
-    return `${after}: the backlog of ${steadiness.of} keeps growing, so there is no steady-state mean`;
+    return `${after}: the backlog of ${steadiness.backlog.group} keeps growing, so there is no steady-state mean`;
   const known = worst.relative === null ? 'not known' : `± ${formatRatio(worst.relative)}`;
   const targetText = formatRatio(untilCi);
   if (met) return `${after}: ${worst.what} is ${known}, within ± ${targetText}`;

@@ -80,7 +80,7 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
     valuesByRun: expectations.map((_, i) => runs.map((run) => run.evaluations[i]!.value ?? Number.NaN)),
     isUnsettled:
       steadiness.kind === 'growing' ||
-      evaluator.steadiness.stocks.drifts().length > 0 ||
+      evaluator.steadiness.drifts.length > 0 ||
       expectations.some(({ reason }) => reason?.kind === 'too short'),
     isClosedLoop:
       scenario.clients.length > 0 &&

@@ -1,5 +1,6 @@
 /** Work for which no client waits: which groups lie behind message queues, and which bounds depend on them. */
 
+import type { GrowingBacklog } from '../../../analysis/results/steadiness.js';
 import { END_TO_END } from '../../../model/end-to-end.js';
 import { enqueues } from '../../../model/extensions.js';
 import { groupsCalledBy, pullersOf, reachedFrom, upstreamOf } from '../../../scenario/called-groups.js';
@@ -68,7 +69,7 @@ export function stageBoundsOf(scenario: Scenario): readonly StageBound[] {
  * @param value the value of the bound's metric so far
  */
 export function growsWith(
-  queue: { readonly of: string; readonly to: number; readonly limit: number },
+  queue: GrowingBacklog,
   bound: Expectation,
   value: number | undefined,
   scenario: Scenario,
@@ -78,10 +79,10 @@ export function growsWith(
   if (bound.kind === 'measured' && bound.measure === BACKLOG)
     return (
       2 * (value ?? 0) >= queue.to &&
-      (upstreamOf(scenario, group).has(queue.of) || upstreamOf(scenario, queue.of).has(group))
+      (upstreamOf(scenario, group).has(queue.group) || upstreamOf(scenario, queue.group).has(group))
     );
   const { series } = boundedBy(bound) ?? {};
-  if (series === undefined || series.outsideFaults || group !== queue.of || queue.limit < Infinity)
+  if (series === undefined || series.outsideFaults || group !== queue.group || queue.queueLimit !== undefined)
     return false;
   const stage = scenario.nodes.find(({ name }) => name === group);
   return modelOf(scenario, stage)?.measures?.[series.name]?.isOfStage === true;

@@ -32,7 +32,7 @@ import { isFailure } from '../reasons.js';
 import { repeated, sample } from '../sample.js';
 import { selectsKeyClasses } from '../steadiness/classes.js';
 import { backlogReasons } from '../steadiness/result.js';
-import type { Drift } from '../steadiness/stocks.js';
+import type { Drift } from '../steadiness/types.js';
 import {
   checking,
   confirmedMiss,
@@ -250,7 +250,8 @@ const driftsIn = (trial: Trial): readonly Drift[] =>
 function unsettledIn(last: Trial, pending: readonly Reason[]): readonly Reason[] {
   const { steadiness } = last.evaluator.steadiness;
   if (pending.length > 0) return pending;
-  if (steadiness.kind === 'growing' && steadiness.limit === Infinity) return backlogReasons(steadiness);
+  if (steadiness.kind === 'growing' && steadiness.backlog.queueLimit === undefined)
+    return backlogReasons(steadiness);
   const near = driftsIn(last).find((each) => !isFar(each, last));
   return near ? [driftReason(near, last.scenario.duration)] : [];
 }

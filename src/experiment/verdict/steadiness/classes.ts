@@ -1,12 +1,12 @@
 /** The classes of keys that the expectations select. */
 
 import { stationKey } from '../../../analysis/metrics/station.js';
+import type { GrowingBacklog } from '../../../analysis/results/steadiness.js';
 import { boundedBy } from '../../../scenario/expectations/bounded.js';
 import { groupOf } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { keyClassOf } from '../../run/key-classes.js';
 import type { Observed } from './observations.js';
-import type { Backlog } from './types.js';
 
 export interface SelectedClass {
   readonly client: string;
@@ -35,7 +35,7 @@ export const selectsKeyClasses = ({ expect }: Scenario): boolean =>
   expect.every((each) => keyClassOf(each) !== undefined || boundedBy(each)?.unit !== 'duration');
 
 /** Whether only the bounds decide about a backlog. The queue of a selected class is never exempt. */
-export function isExempt({ scenario, resources }: Observed, { of, resource }: Backlog): boolean {
-  const own = resources.get(stationKey(of, resource))?.keyClass;
+export function isExempt({ scenario, resources }: Observed, { group, resource }: GrowingBacklog): boolean {
+  const own = resources.get(stationKey(group, resource))?.keyClass;
   return selectsKeyClasses(scenario) && !scenario.expect.some((each) => own && keyClassOf(each) === own);
 }

@@ -1,13 +1,18 @@
-/** Finds the queues of an overload: those that rise by more than a random walk, or whose stated load is at least 100 %. */
+/**
+ * The test for growth. A stock that drifts only makes a run longer, so that test can be sensitive enough for a slow leak. A
+ * backlog fails the scenario, so its queue must also rise by more than a random walk, unless its stated load is at least 100 %.
+ */
 
 import { stationKey } from '../../../analysis/metrics/station.js';
 import { windowStep } from '../../../analysis/metrics/windows.js';
 import type { Stock } from '../../../analysis/record/stocks.js';
+import type { GrowingBacklog } from '../../../analysis/results/steadiness.js';
 import { isOverload, RISE_MIN } from '../../../analysis/stats/drift.js';
 import { mean } from '../../../analysis/stats/interval.js';
 import { greatest, median, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import { upstreamOf } from '../../../scenario/called-groups.js';
+import type { Scenario } from '../../../scenario/scenario.js';
 import { dailyIn } from '../../../scenario/time-of-day.js';
 import { dayOf } from '../../../scenario/timing.js';
 import { isInstant } from '../../../sim/faults/index.js';
@@ -15,44 +20,56 @@ import { changesOf, hasLastingLoad } from '../../run/stated-changes.js';
 import { queuesBefore } from '../hazards/index.js';
 import { type AtGuard, type Observed, usedStations } from './observations.js';
 import { confirmedSaturation, isOverloaded, type StationSums } from './station.js';
-import type { Backlog } from './types.js';
+import type { Drift, Growth } from './types.js';
 
-/** Lists the growing queues, the fastest first. There are none if a change is still to come. */
-export function findGrowth(observed: Observed): readonly Backlog[] {
-  const { scenario, stocks, stations, loads, runs } = observed;
+/** Examines each stock once. */
+export function findGrowth(observed: Observed): Growth {
+  const { scenario, stocks } = observed;
+  const all = stocks.all();
+  const withoutTrend = backlogsWithoutTrend(observed);
+  const queues = withoutTrend ? [] : all.filter(({ kind }) => kind === 'queue');
+  const certain = withoutTrend
+    ? []
+    : usedStations(observed).map((each) => saturatedQueue(observed, each, queues));
+  const drifts: Drift[] = [];
+  const backlogs = withoutTrend ?? [];
+  for (const stock of all) {
+    const rise = stock.kind === 'queue' || stock.limit < Infinity ? stocks.riseOf(stock) : undefined;
+    if (rise !== undefined) drifts.push(asDrift(scenario, stock, rise));
+    const isCertain = certain.includes(stock);
+    if (isCertain || (rise !== undefined && queues.includes(stock) && exceedsRandomWalk(observed, stock)))
+      backlogs.push(asBacklog(observed, stock, isCertain));
+  }
+  return {
+    drifts: drifts.sort((a, b) => a.reachedAt - b.reachedAt || b.perSecond - a.perSecond),
+    backlogs: backlogs.sort((a, b) => b.growth_per_s - a.growth_per_s),
+  };
+}
+
+/** The backlogs of runs whose trends say nothing about an overload, or else `undefined`. There are none if a change is still to come. */
+function backlogsWithoutTrend(observed: Observed): GrowingBacklog[] | undefined {
+  const { scenario, atGuard } = observed;
   const { timing, duration } = scenario;
   if (timing?.isContinued === false || changesOf(scenario).some((at) => at > duration)) return [];
-  if (observed.atGuard) return hasLastingLoad(scenario) ? growthUntilGuard(observed, observed.atGuard) : [];
-  if (!hasLastingLoad(scenario)) return stalledQueues(observed);
-  const queues = stocks.all().filter(({ kind }) => kind === 'queue');
-  const certain = usedStations(observed).flatMap(
-    (station) => saturatedQueue(observed, station, queues) ?? [],
-  );
-  const drifts = stocks.drifts();
-  const grows = (queue: Stock) => {
-    const { group, name } = queue;
-    // Arithmetic is exact where the file states the load of a station.
-    if (loads.get(group)?.bounded || loads.get(group)?.load !== undefined) return false;
-    if (observed.isClosed && queue.limit < Infinity) return false;
-    const isDrifting = drifts.some(
-      (each) => each.kind === 'queue' && each.group === group && each.name === name,
-    );
-    const samples = observed.samples.filter((each) => each.group === group && each.name === name);
-    const { nodes } = stations.get(stationKey(group, name)) ?? {};
-    return (
-      isDrifting &&
-      samples.length > 0 &&
-      isOverload(stocks.examined(queue), runs, nodes, samples.map(stocks.examined))
-    );
-  };
-  return queues
-    .filter((queue) => certain.includes(queue) || grows(queue))
-    .map((queue) => backlogOf(observed, queue, certain.includes(queue)))
-    .sort((a, b) => b.perSecond - a.perSecond);
+  if (!hasLastingLoad(scenario)) return atGuard ? [] : stalledQueues(observed);
+  return atGuard && growthUntilGuard(observed, atGuard);
+}
+
+function exceedsRandomWalk(
+  { stocks, stations, loads, samples, runs, isClosed }: Observed,
+  queue: Stock,
+): boolean {
+  const { group, name } = queue;
+  // Arithmetic is exact where the file states the load of a station.
+  if (loads.get(group)?.bounded || loads.get(group)?.load !== undefined) return false;
+  if (isClosed && queue.limit < Infinity) return false;
+  const own = samples.filter((each) => each.group === group && each.name === name);
+  const { nodes } = stations.get(stationKey(group, name)) ?? {};
+  return own.length > 0 && isOverload(stocks.examined(queue), runs, nodes, own.map(stocks.examined));
 }
 
 /** A run that a guard has stopped shows no trend. Its longest unlimited queue grows if arithmetic overloads what it waits for. */
-function growthUntilGuard({ scenario, loads }: Observed, { queues, endedAt }: AtGuard): Backlog[] {
+function growthUntilGuard({ scenario, loads }: Observed, { queues, endedAt }: AtGuard): GrowingBacklog[] {
   const overloaded = [...loads].flatMap(([group, { load, bounded, seemsOverloaded }]) =>
     !bounded && (load ? isOverloaded(load) : seemsOverloaded?.())
       ? [group, ...upstreamOf(scenario, group), ...queuesBefore(scenario, group)]
@@ -68,12 +85,17 @@ function growthUntilGuard({ scenario, loads }: Observed, { queues, endedAt }: At
   const perSecond =
     (to * SECOND) / mean([(longest.levels.length - 1) * windowStep(scenario.duration), endedAt]);
   return [
-    { of: longest.group, resource: longest.name, from: 0, to, perSecond, limit: Infinity, certain: true },
+    { group: longest.group, resource: longest.name, from: 0, to, growth_per_s: perSecond, isCertain: true },
   ];
 }
 
 /** A load that ends must drain. These resources are busy in the last third of the runs, without a fault, and complete nothing. */
-function stalledQueues({ scenario: { duration, faults }, resources, stations, runs }: Observed): Backlog[] {
+function stalledQueues({
+  scenario: { duration, faults },
+  resources,
+  stations,
+  runs,
+}: Observed): GrowingBacklog[] {
   const step = windowStep(duration);
   const start = (2 * duration) / 3;
   if (faults.some((each) => each.at + (each.duration ?? (isInstant(each.action) ? 0 : Infinity)) > start))
@@ -83,7 +105,7 @@ function stalledQueues({ scenario: { duration, faults }, resources, stations, ru
     const late = stations.has(key) ? [] : windows.slice(Math.ceil(start / step), Math.floor(duration / step));
     const level = sumOf(late, ({ waiting }) => waiting) / (late.length * step * runs);
     return level >= 1 && late.some(({ busy }) => busy) && !late.some(({ completed }) => completed)
-      ? { of: group, resource: name, from: level, to: level, perSecond: 0, limit: Infinity, certain: false }
+      ? { group, resource: name, from: level, to: level, growth_per_s: 0, isCertain: false }
       : [];
   });
 }
@@ -119,7 +141,13 @@ function saturatedQueue(
   return saturation.mustQueue || staysQueued ? longest : undefined;
 }
 
-function backlogOf({ scenario, stocks }: Observed, queue: Stock, certain: boolean): Backlog {
+function asDrift({ duration }: Scenario, stock: Stock, rise: number): Drift {
+  const step = windowStep(duration);
+  const reachedAt = duration + (Math.max(0, stock.limit - stock.levels.at(-1)!) * step) / rise;
+  return { ...stock, perSecond: (rise * SECOND) / step, reachedAt };
+}
+
+function asBacklog({ scenario, stocks }: Observed, queue: Stock, isCertain: boolean): GrowingBacklog {
   const examined = stocks.examined(queue);
   const levels = examined.length > 0 ? examined : queue.levels;
   const from = mean(levels.slice(0, 2));
@@ -127,15 +155,15 @@ function backlogOf({ scenario, stocks }: Observed, queue: Stock, certain: boolea
   const isAtPeak =
     scenario.plan?.isHeldAtPeak ??
     (dayOf(scenario) === undefined && dailyIn(scenario.clients).some(({ peak }) => peak > 1));
-  const perSecond = ((to - from) * SECOND) / ((levels.length - 2) * windowStep(scenario.duration));
   return {
-    of: queue.group,
+    group: queue.group,
     resource: queue.name,
     from,
     to,
-    perSecond,
-    limit: queue.limit,
-    certain,
-    isAtPeak,
+    growth_per_s: ((to - from) * SECOND) / ((levels.length - 2) * windowStep(scenario.duration)),
+    isCertain,
+    ...(isAtPeak && { isAtPeak }),
+    // JSON has no infinity, and the points of a sweep are read back from JSON.
+    ...(queue.limit < Infinity && { queueLimit: Math.round(queue.limit) }),
   };
 }

@@ -1,43 +1,22 @@
 /** Converts the findings about a steady state to the fields and reasons of a result. */
 import type { Reason } from '../../../analysis/results/reason.js';
-import type { GrowingBacklog, SteadinessResult } from '../../../analysis/results/steadiness.js';
+import type { SteadinessResult } from '../../../analysis/results/steadiness.js';
 import { SECOND } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import type { Backlog, Steadiness, SteadinessTracker } from './types.js';
+import type { Steadiness, SteadinessTracker } from './types.js';
 
 export function steadinessResultOf(
   tracker: SteadinessTracker,
   scenario: Pick<Scenario, 'duration'>,
   runs: number,
 ): SteadinessResult {
-  const exempt = tracker.exempt.map((each) => ({ kind: 'exempt' as const, backlog: growingBacklogOf(each) }));
+  const exempt = tracker.exempt.map((backlog) => ({ kind: 'exempt' as const, backlog }));
   return { ...stateOf(tracker.steadiness, scenario.duration, runs), ...(exempt.length > 0 && { exempt }) };
 }
 
 /** A growing backlog fails a scenario even if all expectations hold. */
 export const backlogReasons = (found: Steadiness): readonly Reason[] =>
-  found.kind === 'growing' ? [{ kind: 'growing backlog', backlog: growingBacklogOf(found) }] : [];
-
-export const growingBacklogOf = ({
-  of,
-  resource,
-  from,
-  to,
-  perSecond,
-  limit,
-  certain,
-  isAtPeak,
-}: Backlog): GrowingBacklog => ({
-  group: of,
-  resource,
-  from,
-  to,
-  growth_per_s: perSecond,
-  isCertain: certain,
-  ...(isAtPeak && { isAtPeak }),
-  // JSON has no infinity, and the points of a sweep are read back from JSON.
-  ...(limit < Infinity && { queueLimit: Math.round(limit) }),
-});
+  found.kind === 'growing' ? [{ kind: 'growing backlog', backlog: found.backlog }] : [];
 
 function stateOf(found: Steadiness, duration: number, runs: number): SteadinessResult {
   switch (found.kind) {
@@ -52,7 +31,7 @@ function stateOf(found: Steadiness, duration: number, runs: number): SteadinessR
         runs,
       };
     case 'growing':
-      return { kind: 'growing', backlog: growingBacklogOf(found), runs };
+      return { ...found, runs };
     case 'changing':
       return { kind: 'changing', change: found.why, runs };
   }

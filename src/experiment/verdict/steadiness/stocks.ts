@@ -1,4 +1,4 @@
-/** The mean stocks of the runs so far, and those that have not settled. */
+/** The mean stocks of the runs so far, and how their levels change. */
 
 import { windowStep } from '../../../analysis/metrics/windows.js';
 import { levelSignal, stepsToRecover } from '../../../analysis/record/recovery.js';
@@ -7,19 +7,12 @@ import { SATURATED } from '../../../analysis/results/subject.js';
 import { BATCHES, driftOf, RISE_MIN, transientOf } from '../../../analysis/stats/drift.js';
 import { mean } from '../../../analysis/stats/interval.js';
 import { put, sumOf } from '../../../kernel/collect.js';
-import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
+import type { Duration } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { PlannedScenario } from '../../run/run-plan.js';
 import { changesOf, disturbedFrom, longestCycle } from '../../run/stated-changes.js';
 import type { RunSummary } from '../../run/summary.js';
 import { BEGINNING } from '../constants.js';
-
-/** A stock that drifts towards a limit, or a queue that grows. */
-export interface Drift extends Stock {
-  readonly perSecond: number;
-  /** When it reaches its limit at this rate, or `Infinity`. */
-  readonly reachedAt: Instant;
-}
 
 export type Stocks = ReturnType<typeof trackStocks>;
 
@@ -69,18 +62,8 @@ export function trackStocks(scenario: PlannedScenario) {
     all,
     /** The levels after the last fault or change of load. The list is empty if they are too few to show a trend. */
     examined,
-    /** The stocks that drift, in the order in which they reach their limits. */
-    drifts: (): Drift[] =>
-      all()
-        .filter(({ kind, limit }) => kind === 'queue' || limit < Infinity)
-        .flatMap((stock) => {
-          const { levels, limit } = stock;
-          const rise = riseOf(stock);
-          if (rise === undefined || isCreeping(stock)) return [];
-          const reachedAt = duration + (Math.max(0, limit - levels.at(-1)!) * step) / rise;
-          return { ...stock, perSecond: (rise * SECOND) / step, reachedAt };
-        })
-        .sort((a, b) => a.reachedAt - b.reachedAt || b.perSecond - a.perSecond),
+    /** The rise of a stock in each window, if it drifts and is not a high-water mark. */
+    riseOf: (stock: Stock): number | undefined => (isCreeping(stock) ? undefined : riseOf(stock)),
     /** The time after which all stocks, or those that count, have reached their usual levels. */
     transient: (counts = (_: Stock) => true): Duration =>
       step * Math.max(0, ...all().map((each) => (counts(each) && !isCreeping(each) ? settlingOf(each) : 0))),

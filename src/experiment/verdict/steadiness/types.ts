@@ -1,7 +1,8 @@
 /** The types of steady-state findings, and the interface of the tracker that produces them. */
 
-import type { PlannedChange } from '../../../analysis/results/steadiness.js';
-import type { Duration } from '../../../kernel/time.js';
+import type { Stock } from '../../../analysis/record/stocks.js';
+import type { GrowingBacklog, PlannedChange } from '../../../analysis/results/steadiness.js';
+import type { Duration, Instant } from '../../../kernel/time.js';
 import type { RunSummary } from '../../run/summary.js';
 import type { StationSums } from './station.js';
 import type { Stocks } from './stocks.js';
@@ -9,7 +10,7 @@ import type { Stocks } from './stocks.js';
 export type Steadiness =
   | { readonly kind: 'steady' }
   /** The backlog of a node group grows, because arrivals exceed completions. */
-  | ({ readonly kind: 'growing' } & Backlog)
+  | { readonly kind: 'growing'; readonly backlog: GrowingBacklog }
   /**
    * The runs are too short to determine quantiles up to p99. `needs` is the required duration, and `slowest` is the
    * queue that requires it.
@@ -21,18 +22,18 @@ export type Steadiness =
 /** The queue for a resource of a node group, and its number of servers on all nodes. */
 export type Queue = Pick<StationSums, 'group' | 'resource' | 'servers'>;
 
-export interface Backlog {
-  readonly of: string;
-  readonly resource: string;
-  /** The mean number of waiting jobs over all nodes, after a third of a run (`from`) and at its end (`to`). */
-  readonly from: number;
-  readonly to: number;
+/** A stock that drifts towards a limit, or a queue that grows. */
+export interface Drift extends Stock {
   readonly perSecond: number;
-  /** The number of jobs that may wait, or `Infinity`. */
-  readonly limit: number;
-  /** Whether the growth follows from the rates in the scenario file, rather than only from measurements. */
-  readonly certain: boolean;
-  readonly isAtPeak?: boolean;
+  /** When it reaches its limit at this rate, or `Infinity`. */
+  readonly reachedAt: Instant;
+}
+
+export interface Growth {
+  /** The stocks that drift, in the order in which they reach their limits. */
+  readonly drifts: readonly Drift[];
+  /** The queues of an overload, the fastest first. */
+  readonly backlogs: readonly GrowingBacklog[];
 }
 
 /** How reliable the metrics of a client group or station are. */
@@ -64,10 +65,11 @@ export interface SteadinessTracker {
   /** Adds the next run. */
   add(run: RunSummary): void;
   readonly stocks: Stocks;
+  readonly drifts: Growth['drifts'];
   /** The steadiness of the whole scenario, which is the worst among its parts. */
   readonly steadiness: Steadiness;
   /** The backlogs that grow without failing the run, because the expectations select classes of keys. */
-  readonly exempt: readonly Backlog[];
+  readonly exempt: readonly GrowingBacklog[];
 
   /** The durations needed with this number of runs. */
   spans(runs: number): Spans;
