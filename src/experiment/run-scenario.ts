@@ -121,7 +121,7 @@ export async function runScenario(
       nominal.length === 0 || isCutShort
         ? undefined
         : ((await inputEffects(point, nominal, runner)) ?? 'incomplete');
-    if (decision && !inputs) await request.onDecision?.(shown.experiment.result());
+    if (decision && !inputs && !isCutShort) await request.onDecision?.(shown.experiment.result());
     // A pass is not final before its continuation, which counts as one more run.
     const requested = isCutShort ? seeds : decision ? undefined : done + 1;
     const onFailure =

@@ -67,7 +67,7 @@ export interface ScenarioFile {
   values(settings: readonly Setting[]): readonly Setting[];
   /** The copies of the stacks, after these settings. */
   copies(settings: readonly Setting[]): Copies;
-  /** Texts of everything that was loaded: the file, its data files and the user's modules, by path. */
+  /** Texts of everything that was loaded: the file, its data files, and the user's modules with their imports, by path. */
   sources(): readonly (readonly [path: string, text: string])[];
 }
 

@@ -45,7 +45,9 @@ function suiteParts(suite: Suite): readonly string[] {
       ? []
       : [warnings.map((text) => `- Warning: ${escapeMarkdown(text)}`).join('\n')]),
     ...details.map(({ summary, blocks }) => folded(escapeHtml(summary), writeBlocks(blocks), false)),
-    writeBlocks([paragraph('Run it again:'), { kind: 'code', text: rerun }]),
+    ...(rerun === undefined
+      ? []
+      : [writeBlocks([paragraph('Run it again:'), { kind: 'code', text: rerun }])]),
   ];
 }
 

@@ -21,8 +21,8 @@ export interface Suite {
   /** Warnings about limits of the result, such as missing coverage. */
   readonly warnings: readonly string[];
   readonly properties: readonly (readonly [name: string, value: string])[];
-  /** The command that reproduces the result. */
-  readonly rerun: string;
+  /** The command that reproduces the result, if there is one. */
+  readonly rerun?: string;
   /** Collapsed tables. */
   readonly details: readonly { readonly summary: string; readonly blocks: readonly Block[] }[];
 }
@@ -69,6 +69,14 @@ export function withVerdict(
   };
   return { ...suite, verdict, checks: [...suite.checks, { name: 'verdict', problems: [problem] }] };
 }
+
+/** Stands for a file that has no result, so that a CI system does not take the other results for all of them. */
+export const uncheckedSuite = (file: string, reason: string): Suite =>
+  withVerdict(
+    { file, title: file, totals: 'not checked', checks: [], warnings: [], properties: [], details: [] },
+    'inconclusive',
+    reason.split('\n'),
+  );
 
 /** The best remedy, if there is one, as a line for the explanation of a failure. */
 export const remedyLines = ({ advice = [] }: Partial<Advised>): string[] =>

@@ -8,9 +8,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import { annotationsOf } from '../../../reports/pages/ci/annotations.js';
 import { junitOf } from '../../../reports/pages/ci/junit.js';
 import { stepSummaryOf } from '../../../reports/pages/ci/step-summary.js';
-import type { Suite } from '../../../reports/pages/ci/suite.js';
+import { type Suite, uncheckedSuite } from '../../../reports/pages/ci/suite.js';
 import { printError } from '../files/terminal.js';
-import { appendFile, checkReplaceable, type Replacing, writeFile } from '../files/write/file.js';
+import { appendFile, checkReplaceable, isStream, type Replacing, writeFile } from '../files/write/file.js';
 import { UsageError } from './exit.js';
 
 export interface CiOptions {
@@ -24,14 +24,18 @@ const replacingOf = ({ force = false }: CiOptions): Replacing => ({
   force,
 });
 
-/** Refuses a JUnit file that could not be written, before the runs begin. */
-export function checkCiOptions(options: CiOptions): void {
+export const UNFINISHED = 'the command ended before it had a result for this file';
+
+/** Marks the files as unchecked in the JUnit file, so that a command that is killed leaves no earlier pass there. */
+export function beginCi(files: readonly string[], options: CiOptions): void {
   const { junit } = options;
   if (junit === undefined) return;
   // In `--junit *.yaml`, the option takes the first scenario.
   if (/\.ya?ml$/i.test(junit))
     throw new UsageError(`--junit ${junit}: expected the XML file to write, as in --junit results.xml`);
+  const suites = files.map((file) => uncheckedSuite(file, UNFINISHED));
   checkReplaceable(junit, replacingOf(options));
+  if (!isStream(junit)) writeFile(junit, junitOf(suites), replacingOf(options));
 }
 
 /** Reads a scenario file so that CI annotations can refer to its line numbers. */
@@ -41,7 +45,7 @@ export const sourceOf = (file: string): string | undefined =>
 /** Writes the JUnit file if requested, and adds annotations and a step summary when running in GitHub Actions. */
 export function reportToCi(suites: readonly Suite[], options: CiOptions): void {
   if (options.junit !== undefined) writeFile(options.junit, junitOf(suites), replacingOf(options));
-  if (suites.length === 0 || process.env.GITHUB_ACTIONS !== 'true') return;
+  if (process.env.GITHUB_ACTIONS !== 'true') return;
   printError(annotationsOf(suites));
   const summary = process.env.GITHUB_STEP_SUMMARY;
   if (summary) appendFile(summary, stepSummaryOf(suites));

@@ -1,9 +1,9 @@
 /** Runs a command for several files in turn; an invalid file is reported, and the others still run. */
 
-import type { Suite } from '../../../reports/pages/ci/suite.js';
+import { type Suite, uncheckedSuite } from '../../../reports/pages/ci/suite.js';
 import type { Verdict } from '../../analysis/verdict.js';
 import type { Runner } from '../../experiment/run/runs.js';
-import { type CiOptions, checkCiOptions, reportToCi } from './ci.js';
+import { beginCi, type CiOptions, reportToCi, UNFINISHED } from './ci.js';
 import { EXIT } from './exit.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from './runner.js';
 import { mistakeOf } from './user-errors.js';
@@ -23,25 +23,25 @@ export const eachFile = (
   one: (file: string, runner: Runner, first: boolean) => Promise<FileOutcome | undefined>,
 ): Promise<number> =>
   withRunner(options, async (runner) => {
-    checkCiOptions(options);
-    const all: FileOutcome[] = [];
-    let bad = false;
-    for (const file of files) {
+    beginCi(files, options);
+    const outcomes = new Map<number, FileOutcome>();
+    const mistakes = new Map<number, string>();
+    for (const [i, file] of files.entries()) {
       if (runner.stopped) break;
       try {
-        const outcome = await one(file, runner, all.length === 0);
-        if (outcome !== undefined) all.push(outcome);
+        const outcome = await one(file, runner, outcomes.size === 0);
+        if (outcome !== undefined) outcomes.set(i, outcome);
       } catch (error) {
         const mistake = mistakeOf(error, file);
         if (mistake === undefined) throw error;
         runner.report(mistake);
-        bad = true;
+        mistakes.set(i, mistake);
       }
     }
     reportToCi(
-      all.map(({ suite }) => suite),
+      files.map((file, i) => outcomes.get(i)?.suite ?? uncheckedSuite(file, mistakes.get(i) ?? UNFINISHED)),
       options,
     );
-    const code = exitUnlessInterrupted(...files.map((_, i) => all[i]?.verdict ?? 'inconclusive'));
-    return bad && code !== EXIT.interrupted ? EXIT.usage : code;
+    const code = exitUnlessInterrupted(...files.map((_, i) => outcomes.get(i)?.verdict ?? 'inconclusive'));
+    return mistakes.size > 0 && code !== EXIT.interrupted ? EXIT.usage : code;
   });

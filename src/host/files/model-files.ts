@@ -121,9 +121,12 @@ function hintFor({ message }: Error): string {
 }
 
 /** Converts a model path that is relative to the scenario `file` into one that is relative to `folder`. */
-export function modelPathFrom(folder: string, file: string, model: string): string {
-  if (!model.startsWith('.')) return model;
-  const path = relative(folder, join(dirname(file), model)).replaceAll('\\', '/');
+export const modelPathFrom = (folder: string, file: string, model: string): string =>
+  model.startsWith('.') ? importPathFrom(folder, join(dirname(file), model)) : model;
+
+/** The path by which a file in `folder` names a module, such as `./model.js`. */
+export function importPathFrom(folder: string, module: string): string {
+  const path = relative(folder, module).replaceAll('\\', '/');
   return path.startsWith('.') ? path : `./${path}`;
 }
 

@@ -20,7 +20,7 @@ import type { LoadedScenario, ModelFiles, ModuleFile, ScenarioFile } from '../..
 import { checkReadable } from './confinement.js';
 import type { Decompressors } from './decompress.js';
 import { problemOfFamily } from './family-problems.js';
-import { type LoadedModels, loadModels } from './model-files.js';
+import { importPathFrom, type LoadedModels, loadModels } from './model-files.js';
 import { readListing } from './program-files.js';
 import { readText } from './read.js';
 import { readKeys } from './trace-file.js';
@@ -102,8 +102,10 @@ function open(file: string, read: typeof parseScenario): ScenarioFile {
       if (!known.has(key)) {
         const { problems, ...loaded } = await loadModels(modelFiles);
         if (problems.length > 0) throw new UsageError(problems.join('\n'));
-        for (const { path } of [...modelFiles.own, ...modelFiles.plugins])
-          own.set(path, readFileSync(resolve(dirname(file), path), 'utf8'));
+        const modules = [...modelFiles.own, ...modelFiles.plugins];
+        if (modules.length > 0)
+          for (const [path, source] of await (await import('./module-sources.js')).moduleSources(modules))
+            own.set(importPathFrom(dirname(file), path), source);
         for (const { path } of modelFiles.programs) own.set(path, loaded.models.get(path)!.program!.build);
         known.set(key, loaded);
       }

@@ -5,21 +5,12 @@
  */
 
 import { createHash } from 'node:crypto';
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  realpathSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { init, parse } from 'es-module-lexer';
 import type { ModelFiles } from '../../scenario/source.js';
-import { typeScriptNames } from '../files/typescript-hooks.js';
+import { moduleSources } from '../files/module-sources.js';
 import { inPackage } from '../files/version.js';
 import { BUNDLE_SUFFIX, portableBundleOf } from '../programs/bundle.js';
 
@@ -35,9 +26,7 @@ export interface Modules {
 
 /** Reads the modules and what they import, from the sender's disk. */
 export async function packModules({ own, plugins, programs }: ModelFiles): Promise<Modules> {
-  await init();
-  const texts = new Map<string, string>();
-  for (const { url } of [...own, ...plugins]) collect(fileURLToPath(url), texts);
+  const texts = await moduleSources([...own, ...plugins]);
   const root = commonFolder([...texts.keys()]);
   const keyOf = (file: string) => relative(root, file).split(sep).join('/');
   const bundles = programs.map(({ path, url }, i) => ({
@@ -55,20 +44,6 @@ export async function packModules({ own, plugins, programs }: ModelFiles): Promi
       ...bundles.map(({ file, text }) => [file, text]),
     ]),
   };
-}
-
-function collect(file: string, texts: Map<string, string>): void {
-  if (texts.has(file)) return;
-  const text = readFileSync(file, 'utf8');
-  texts.set(file, text);
-  const [imports] = parse(text, file);
-  for (const found of imports) {
-    const name = 'specifier' in found ? found.specifier : undefined;
-    if (!name?.startsWith('.')) continue;
-    const sources = /\.m?ts$/.test(file) ? typeScriptNames(name) : [];
-    const source = sources.find((each) => /\.m?ts$/.test(each) && existsSync(resolve(dirname(file), each)));
-    collect(resolve(dirname(file), source ?? name), texts);
-  }
 }
 
 function commonFolder(files: readonly string[]): string {

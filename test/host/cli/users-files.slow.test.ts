@@ -160,6 +160,27 @@ test('SIGTERM ends a hunt as Ctrl-C does, with the result so far', async () => {
   expect(JSON.parse(read(files.result)).seeds).toEqual(seeds);
 });
 
+describe('a JUnit file is not green', () => {
+  test('if one of the scenarios is invalid', () => {
+    const { foretell, read } = project({ 'shop.yaml': shop(), 'bad.yaml': `${shop()}oops: 1` });
+    expect(foretell('run', 'bad.yaml', 'shop.yaml', '--junit', 'j.xml', ...QUIET).status).toBe(64);
+    expect(read('j.xml')).toMatch(/<testsuites [^>]*errors="1".*<error [^>]*bad\.yaml.*p50\(users\)/s);
+  });
+
+  test('if the command is killed after an earlier one has passed', async () => {
+    const { foretell, start, read } = project({ 'shop.yaml': shop() });
+    const command = ['run', 'shop.yaml', '--junit', 'j.xml', '--jobs', '1', ...QUIET];
+    foretell(...command);
+    const passed = read('j.xml');
+    expect(passed).toMatch(/<testsuites [^>]*errors="0"/);
+    const child = start(...command, '--runs', '5000');
+    await until(() => read('j.xml') !== passed);
+    child.kill('SIGKILL');
+    await ended(child);
+    expect(read('j.xml')).toMatch(/<testsuites [^>]*errors="1"/);
+  });
+});
+
 describe('the user’s text', () => {
   test('variants and seeds are no formulas in CSV files', () => {
     const variants = 'sweep: { mode: { "=1+1": { nodes.api.count: 1 }, "+1 node": { nodes.api.count: 2 } } }';

@@ -13,7 +13,7 @@ import { mergeHunts } from '../../../experiment/hunt/merge.js';
 import { quoted } from '../../../kernel/text.js';
 import { readText } from '../../files/read.js';
 import type { Contents } from '../../files/write/folder.js';
-import { type CiOptions, checkCiOptions, reportToCi, sourceOf } from '../ci.js';
+import { beginCi, type CiOptions, reportToCi, sourceOf } from '../ci.js';
 import { exitOf, UsageError } from '../exit.js';
 import { createOutput } from '../output.js';
 import { openResultFolders } from '../result-folders.js';
@@ -31,7 +31,7 @@ interface Part {
 
 /** Returns the exit code. */
 export async function merge(paths: readonly string[], options: MergeOptions): Promise<number> {
-  checkCiOptions(options);
+  beginCi(paths, options);
   const parts = paths.map(readPart);
   const merged = mergeHunts(parts.map(({ result }) => result));
   if (!merged.ok) {

@@ -198,7 +198,7 @@ export function writing<T>(path: string, work: () => T): T {
 }
 
 /** A device or a pipe has no content to lose, and a draft must not take its place. Nor may it take that of redirected output. */
-function isStream(path: string): boolean {
+export function isStream(path: string): boolean {
   const stat = writing(path, () => statSync(path, { throwIfNoEntry: false }));
   return stat !== undefined && (/^\/dev\/(std|fd\/)/.test(path) || !(stat.isFile() || stat.isDirectory()));
 }
