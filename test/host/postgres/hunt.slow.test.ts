@@ -49,7 +49,7 @@ test('a hunt in a pipe that gets SIGTERM while it shrinks has printed a command 
   const child = spawn(process.execPath, [join(ROOT, 'dist/bundle/cli.js'), ...args], { cwd: folder });
   const [line] = await once(child.stdout, 'data');
   child.kill();
-  expect(await once(child, 'exit')).toEqual([null, 'SIGTERM']);
+  expect(await once(child, 'exit')).toEqual([130, null]);
   const replay = /foretell (hunt .*)/.exec(String(line))![1]!.replace(/['"]/g, '').split(' ');
   const { stdout } = foretellIn(folder)(...replay, '--json', '--no-report');
   expect(JSON.parse(stdout)).toMatchObject({

@@ -34,7 +34,7 @@ const chaos = scenarioWith(
       { service: 'exponential(12ms)', discipline: 'processor-sharing', next: { c: '30%' } },
       { count: 2 },
     ),
-    c: station({ service: 'exponential(5ms)', queueLimit: 2, retries: 2, retryAfter: '5ms' }),
+    c: station({ service: 'exponential(5ms)', queueLimit: 2, retries: 2, randomBackoff: '5ms' }),
     db: { model: 'consensus/raft', count: 3 },
   },
   {

@@ -137,7 +137,7 @@ test('a scheduled job that hangs before it publishes counts with its age', () =>
 
 test('a message that a full queue refuses never finishes', () => {
   const run = evaluated(TWO_QUEUES, {
-    'nodes.second.params': '{ consumers: mailer, prefetch: 1, maxLength: 1, overflow: reject-publish }',
+    'nodes.second.params': '{ consumers: mailer, prefetch: 1, queueLimit: 1, overflow: reject-publish }',
     'nodes.mailer.params.operations': 'wait 250ms',
   });
   const { values, unfinished } = measureOf(run, 'second')!;

@@ -16,6 +16,7 @@ import type { Runner } from '../../../experiment/run/runs.js';
 import { runOne } from '../../../experiment/run-one.js';
 import { quoted } from '../../../kernel/text.js';
 import type { Models } from '../../../scenario/source.js';
+import { ABANDONED, interruptible, readyToInterrupt } from '../../executors/interruptible.js';
 import { modelPathFrom } from '../../files/model-files.js';
 import type { Contents } from '../../files/write/folder.js';
 import type { Place } from '../result-folders.js';
@@ -53,13 +54,18 @@ export async function reportFailures(
   const replays: Contents = new Map();
   const reports = new Map<string, () => Promise<Contents>>();
   const notRepeated = new Map<string, NotRepeated>();
-  const all = search.found.flatMap((found, i) => {
-    if (runner.stopped) return [];
-    const shrunk = confirmedMinimum(hunted, found, options, runner);
-    if (typeof shrunk !== 'string') return { ...shrunk, i };
-    notRepeated.set(found.signature, shrunk);
-    return [];
-  });
+  const all: (Minimised & { readonly i: number })[] = [];
+  for (const [i, found] of search.found.entries()) {
+    await readyToInterrupt();
+    if (runner.stopped) break;
+    try {
+      const shrunk = interruptible(() => confirmedMinimum(hunted, found, options, runner));
+      if (typeof shrunk === 'string') notRepeated.set(found.signature, shrunk);
+      else all.push({ ...shrunk, i });
+    } catch (error) {
+      if (error !== ABANDONED) throw error;
+    }
+  }
   const isFinished =
     all.length + notRepeated.size === search.found.length && all.every(({ minimal }) => minimal.finished);
   const place = placeOf(isFinished ? undefined : all.map(({ minimal }) => minimal.digest));
