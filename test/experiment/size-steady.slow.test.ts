@@ -3,12 +3,11 @@
 import { describe, expect, test } from 'vitest';
 import { theoryOf } from '../../src/experiment/predict/theory.js';
 import { seedsOf } from '../../src/experiment/run/simulate.js';
-import { runOne, runProcedureHere } from '../../src/experiment/run-one.js';
+import { runOne } from '../../src/experiment/run-one.js';
 import { findSize, type SizingOptions } from '../../src/experiment/search/size/find.js';
 import type { SizingOutcome } from '../../src/experiment/search/size/outcome.js';
-import { decide } from '../../src/experiment/verdict/verdict.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
-import { runValuesBy } from '../support/runner.js';
+import { valuesOf } from '../support/runner.js';
 import { models, parsed, type QueueText, queueText } from './queues.js';
 
 interface SearchInput {
@@ -38,12 +37,14 @@ function size({
     confidence: 0.95,
     describe: (number) => ({ text: String(number), number }),
     ...(stated && { loadsOf: (scenario: Scenario) => theoryOf(scenario, models, []).loads }),
-    scenarioAt(number) {
-      const text = { ...at(number), warmUp: '0s', duration: '5s' };
-      return parsed(queueText({ ...text, more: `expect: [ "${slo}" ]` }));
-    },
-    decide: async (question, measured) => runProcedureHere(decide({ ...question, models }, measured), models),
-    run: runValuesBy((scenario, seed) => runOne(scenario, models, seed)),
+    ...valuesOf(
+      models,
+      (number) => {
+        const text = { ...at(number), warmUp: '0s', duration: '5s' };
+        return parsed(queueText({ ...text, more: `expect: [ "${slo}" ]` }));
+      },
+      (scenario, seed) => runOne(scenario, models, seed, { histories: 'needed' }),
+    ),
   });
 }
 

@@ -6,7 +6,7 @@ import { summarise } from '../../src/experiment/run/summary.js';
 import { findSize, type SizingOptions } from '../../src/experiment/search/size/find.js';
 import { outcomeOf, type SizingOutcome } from '../../src/experiment/search/size/outcome.js';
 import { MS } from '../analysis/operations.js';
-import { runValuesBy } from '../support/runner.js';
+import { runnerOf, valuesOf } from '../support/runner.js';
 import { bound, content, many, record, scenario } from './runs.js';
 
 const below10 = bound('mean(app) < 10ms', { kind: 'mean' }, '<', 10 * MS);
@@ -32,20 +32,23 @@ function size(
     seeds: seedsOf('1', 20),
     confidence: 0.95,
     describe: (number) => ({ text: `${number} servers`, number }),
-    scenarioAt: () => of,
-    run: runValuesBy((_, seed, number) => {
-      const noise = (Number(seed) % 3) - 1;
-      const runs = many(20, (i) => ({
-        took: service.took(number) + noise * 0.1,
-        outcome: i < 20 * (service.failing?.(number) ?? 0) ? ('fail' as const) : ('ok' as const),
-      }));
-      return {
-        kind: 'finished',
-        seed,
-        summary: summarise(of, record(seed, runs), content),
-        span: undefined,
-      };
-    }),
+    ...valuesOf(
+      new Map(),
+      (number) => ({ ...of, name: `${number}` }),
+      (_, seed, number) => {
+        const noise = (Number(seed) % 3) - 1;
+        const runs = many(20, (i) => ({
+          took: service.took(number) + noise * 0.1,
+          outcome: i < 20 * (service.failing?.(number) ?? 0) ? ('fail' as const) : ('ok' as const),
+        }));
+        return {
+          kind: 'finished',
+          seed,
+          summary: summarise(of, record(seed, runs), content),
+          span: undefined,
+        };
+      },
+    ),
     ...options,
   });
 }
@@ -78,7 +81,7 @@ test('finds the largest passing value if larger values are worse', async () => {
 });
 
 test('an interrupted search reports the values tried, and no answer', async () => {
-  const found = await size({ took: (n) => 100 / n }, { run: async () => undefined });
+  const found = await size({ took: (n) => 100 / n }, { runner: { ...runnerOf(), stopped: true } });
   expect(found).toMatchObject({ interrupted: true, answer: null, variants: [] });
   expect((await size({ took: (n) => 100 / n })).interrupted).toBe(false);
 });

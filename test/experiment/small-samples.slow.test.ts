@@ -5,7 +5,7 @@ import { seedsOf } from '../../src/experiment/run/simulate.js';
 import { runOne } from '../../src/experiment/run-one.js';
 import { findSize } from '../../src/experiment/search/size/find.js';
 import { reasonTexts } from '../support/reasons.js';
-import { runValuesBy } from '../support/runner.js';
+import { valuesOf } from '../support/runner.js';
 import { models, parsed } from './queues.js';
 import { resultOf } from './result-of.js';
 
@@ -97,14 +97,17 @@ test('size adds runs until they decide the bound', async () => {
     seeds: seedsOf('1', 200),
     confidence: 0.95,
     describe: (number) => ({ text: String(number), number }),
-    scenarioAt: (threads) =>
-      parsed(
-        service('wait exponential(20ms)', 'availability(users) > 99.96%', {
-          duration: '10s',
-          params: `threads: ${threads}, queueLimit: 0,`,
-        }).replace('constant', 'poisson'),
-      ),
-    run: runValuesBy((scenario, seed) => runOne(scenario, models, seed)),
+    ...valuesOf(
+      models,
+      (threads) =>
+        parsed(
+          service('wait exponential(20ms)', 'availability(users) > 99.96%', {
+            duration: '10s',
+            params: `threads: ${threads}, queueLimit: 0,`,
+          }).replace('constant', 'poisson'),
+        ),
+      (scenario, seed) => runOne(scenario, models, seed),
+    ),
   });
   expect([found.answer?.number, found.nextCheaper?.verdict]).toEqual([9, 'fail']);
 });

@@ -2,10 +2,11 @@
 
 import type { RunOutcome } from '../../src/experiment/run/job.js';
 import type { Executor, Runner } from '../../src/experiment/run/runs.js';
-import type { RunValue } from '../../src/experiment/search/size/value-runs.js';
+import type { SizingOptions } from '../../src/experiment/search/size/find.js';
 import type { Collector } from '../../src/experiment/verdict/variants.js';
 import { createInProcess } from '../../src/host/executors/in-process.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
+import { type Models, NO_MODEL_FILES } from '../../src/scenario/source.js';
 
 export interface TestRunner extends Runner {
   stopped: boolean;
@@ -45,8 +46,22 @@ export function collected<C extends Collector>(
   return collector;
 }
 
-/** Runs the values of a search without a runner. */
-export const runValuesBy =
-  (run: (scenario: Scenario, seed: string, number: number) => RunOutcome): RunValue =>
-  async (scenario, seeds, { number }, collect) =>
-    collected(collect(scenario), seeds, (seed) => run(scenario, seed, number));
+/** The variants of a search, and a runner that gets their outcomes from `run`. The name of a variant is its value. */
+export const valuesOf = (
+  models: Models,
+  scenarioAt: (number: number) => Scenario,
+  run: (scenario: Scenario, seed: string, number: number) => RunOutcome,
+): Pick<SizingOptions, 'label' | 'variantAt' | 'runner'> => ({
+  label: 'search',
+  variantAt: (number) => ({
+    name: `${number}`,
+    scenario: scenarioAt(number),
+    models,
+    modelFiles: NO_MODEL_FILES,
+  }),
+  runner: runnerOf({
+    atOnce: 1,
+    run: async ({ point, seed }) => run(point.scenario, seed, Number(point.name)),
+    async end() {},
+  }),
+});

@@ -33,7 +33,7 @@ const entriesOf = cached((_: Runner): Entry[] => []);
 /** Returns the runner's memo, for work that has the given number of runs. */
 export function memoFor(runs: number, runner: Runner): Work['memo'] {
   if (runs > MEMO_RUNS_MAX) return undefined;
-  const entries = entriesOf(runner.budget?.host ?? runner);
+  const entries = entriesOf(runner.host ?? runner);
   return (job, run) => recall(entries, job, run);
 }
 

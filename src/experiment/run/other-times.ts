@@ -106,6 +106,15 @@ export function withShortened(scenario: PlannedScenario, shortened: RunPlan['sho
 export const notContinued = (scenario: PlannedScenario): PlannedScenario =>
   scenario.timing ? { ...scenario, timing: { ...scenario.timing, isContinued: false } } : scenario;
 
+/** If the time of a fault is among the varied paths, it is the subject of the question, and no fault moves. */
+export const withVariedFaultsPinned = (
+  scenario: PlannedScenario,
+  varied: readonly string[],
+): PlannedScenario =>
+  varied.some((path) => /^faults\W\d+\W+at$/.test(path))
+    ? { ...scenario, faults: scenario.faults.map((fault) => ({ ...fault, isPinned: true })) }
+    : scenario;
+
 /** The steady state of a scenario whose faults have rates. Its runs have no episodes. */
 export function withoutRecurring(scenario: PlannedScenario): PlannedScenario {
   if (scenario.timing?.recurring === undefined) return scenario;

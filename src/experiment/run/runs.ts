@@ -52,8 +52,6 @@ export const dropped = ({ seed }: Job): LostRun => ({
 
 /** The work that a command, or a part of one, may do. Every run that an experiment receives is charged to it once. */
 export interface Budget {
-  /** The runner that the command was given. */
-  readonly host: Runner;
   readonly runs: number;
   readonly spent: number;
   /** It is negative if the least evidence has needed more. */
@@ -78,10 +76,12 @@ export interface Runner {
    * thread, and one that has not begun is dropped for the next.
    */
   readonly spare?: Executor['run'] | undefined;
+  /** The runner that the command was given, if this one is derived from it. Runners with the same host share a memo. */
+  readonly host?: Runner;
   /** Absent until the command has read its scenario; see `verdict/budget.ts`. */
   readonly budget?: Budget;
   /** Shows progress until `end` is called. */
-  progress(work: Pick<Work, 'label' | 'runs' | 'atMost' | 'limitMs' | 'announcesTime'>): Progress;
+  progress(work: Shown): Progress;
   /** Prints a line on stderr. */
   report(line: string): void;
   /** Starts a time limit; the returned function is true until the limit expires. */
@@ -89,6 +89,21 @@ export interface Runner {
   /** Lets the host notice an interrupt, between runs that bypass the executor. */
   pause?(): Promise<void>;
 }
+
+/** The same runner with some parts replaced. */
+export const derivedFrom = <T extends Partial<Runner>>(
+  runner: Runner,
+  parts: T,
+): Runner & T & { readonly host: Runner } => ({
+  ...runner,
+  host: runner.host ?? runner,
+  ...parts,
+  get stopped() {
+    return runner.stopped;
+  },
+});
+
+export type Shown = Pick<Work, 'label' | 'runs' | 'atMost' | 'limitMs' | 'announcesTime' | 'isPart'>;
 
 export interface Progress {
   /**
@@ -111,16 +126,12 @@ export interface Work<P extends Point = Point> {
   readonly announcesTime?: boolean;
   /** No run starts after this many milliseconds. */
   readonly limitMs?: number | undefined;
-  /** Returns the text shown before the number of runs in the progress line. */
-  readonly before?: () => string;
   /** Receives the simulated time of long runs. */
   readonly advanced?: ClockListener;
   /**
    * Whether the runs are part of a longer experiment. If so, its earlier runs decide whether worker threads pay off.
    */
   readonly isPart?: boolean;
-  /** The progress display of that longer experiment, if it has one. */
-  readonly progress?: Progress;
   /** Returns the job's outcome if it is known, and otherwise calls `run`. */
   readonly memo?: ((job: Job, run: () => Promise<Outcome>) => Promise<Outcome>) | undefined;
 }
@@ -141,21 +152,21 @@ type Wanted<K extends Outcome['kind']> = Extract<Outcome, { readonly kind: K }> 
 /** @param kind the kind of outcome that these points produce, unless a run is lost */
 export async function* runAll<K extends Outcome['kind'], P extends Point>(
   kind: K,
-  { jobs, before, advanced, isPart, memo, progress: ofWhole, ...work }: Work<P>,
+  { jobs, advanced, memo, ...work }: Work<P>,
   runner: Runner,
 ): AsyncGenerator<Ended<K, P>, void, void> {
-  const executor = await runner.executor(work.runs, isPart);
+  const executor = await runner.executor(work.runs, work.isPart);
   // Without concurrency, do not start the next run early, because the caller may not need it.
   const aheadMax = () => (executor.atOnce === 1 ? 1 : Math.max(AHEAD_MAX, 2 * executor.atOnce));
   // The runs of one step say nothing about the work that remains after it.
-  const progress = ofWhole ?? runner.progress(isPart ? { ...work, runs: undefined } : work);
+  const progress = runner.progress(work.isPart ? { ...work, runs: undefined } : work);
   const inTime = runner.within(work.limitMs ?? Infinity);
   const isOver = () => runner.stopped || !inTime();
   const source = jobs[Symbol.iterator]();
   /** The started jobs, in order. A finished job stays here until all earlier jobs have been yielded. */
   const begun: { readonly job: Job<P>; readonly outcome: Promise<Outcome> }[] = [];
   const clocks = new Map<Job, RunClock>();
-  const showProgress = () => progress.update(done, before?.(), [...clocks.values()]);
+  const showProgress = () => progress.update(done, '', [...clocks.values()]);
   let underWay = 0;
   let done = 0;
   let enough = false;

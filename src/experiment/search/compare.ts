@@ -23,8 +23,7 @@ import type { RunSummary } from '../run/summary.js';
 import { type Precision, trackPrecision } from '../verdict/precision.js';
 import { ANY_LENGTH } from '../verdict/steadiness.js';
 import type { Trial } from '../verdict/trials.js';
-import type { Decision } from '../verdict/verdict.js';
-import { withDecision } from './variant-verdict.js';
+import { type Decision, withDecision } from '../verdict/verdict.js';
 
 /** A value for each of the two scenarios. Differences are computed as the second value minus the first. */
 export type ScenarioPair<T> = readonly [T, T];

@@ -4,7 +4,7 @@ import { cached } from '../../kernel/cached.js';
 import { put } from '../../kernel/collect.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { earlierRun, type PlannedScenario } from '../run/run-plan.js';
-import type { Budget, Runner } from '../run/runs.js';
+import { type Budget, derivedFrom, type Runner } from '../run/runs.js';
 import { isSameData } from '../run/same-data.js';
 import { engineOf, loweringOf } from '../run/simulate/engine.js';
 import type { RunSummary } from '../run/summary.js';
@@ -33,7 +33,7 @@ export const addedWorkOf = (scenario: PlannedScenario, run: Pick<RunSummary, 'se
   workOf(scenario, run) *
   Math.max(0, 1 - (earlierRun(scenario, run.seed)?.duration ?? 0) / scenario.duration);
 
-export type Budgeted = Runner & { readonly budget: Budget };
+export type Budgeted = Runner & { readonly budget: Budget; readonly host: Runner };
 
 /**
  * Returns a runner whose runs may do this much work, but no more than is left of the given runner's budget. They count towards both.
@@ -45,7 +45,6 @@ export function withBudget(runner: Runner, work: number): Budgeted {
   const { budget: whole } = runner;
   const isNew = createRunSet();
   const budget = {
-    host: whole?.host ?? runner,
     runs: 0,
     spent: 0,
     left: Math.floor(Math.min(work, whole?.left ?? Infinity)),
@@ -59,13 +58,7 @@ export function withBudget(runner: Runner, work: number): Budgeted {
       whole?.charge(scenario, run);
     },
   };
-  return {
-    ...runner,
-    get stopped() {
-      return runner.stopped;
-    },
-    budget,
-  };
+  return derivedFrom(runner, { budget });
 }
 
 /** Returns a function that tells whether it sees a run for the first time. A change without effect has the same digest, but is a new run. */

@@ -1,5 +1,5 @@
 /**
- * Runs variants of a scenario with common seeds. Every command that measures something goes through this function.
+ * The driver of all studies. It runs variants of a scenario with common seeds, charges them to the budget, and decides them.
  *
  * The runs take place in rounds. A round contains only the runs that a collector has asked for, so no thread starts a
  * run that an earlier one makes unnecessary. Collectors receive outcomes in the order of the seeds, so results do not
@@ -10,18 +10,24 @@ import { sumOf } from '../../kernel/collect.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Collector, FinishedRun, Point } from '../run/job.js';
 import { memoFor } from '../run/memo.js';
+import { notContinued, withVariedFaultsPinned } from '../run/other-times.js';
+import { withProgress } from '../run/progress.js';
 import type { PlannedScenario } from '../run/run-plan.js';
-import { type Job, type Progress, type Runner, runAll, type Work } from '../run/runs.js';
+import { type Job, type Runner, runAll, type Work } from '../run/runs.js';
 import { needsPilots, type Pilot, pilotSeeds, settleWarmUp } from '../run/warm-up.js';
+import { outcomeOfPeriod } from './reasons.js';
 import { withEqualPeriods } from './times/equal-periods.js';
 import { chooseTimes, hasOpenTimes, hasOpenWarmUp } from './times/horizon.js';
-import type { Procedure, Purpose } from './trials.js';
+import type { Procedure, Purpose, Trial } from './trials.js';
+import { type Decision, decide, type Question } from './verdict.js';
 
 export type { Collector };
 
-export interface Plan<V extends Point, C extends Collector>
-  extends Purpose,
-    Partial<Pick<Work, 'label' | 'before' | 'advanced' | 'isPart' | 'progress'>> {
+/** One scenario of a study, such as a point of a sweep, a value of a search, a failure mode or a remedy. */
+export interface Variant extends Point, Purpose {}
+
+export interface Plan<V extends Variant, C extends Collector>
+  extends Partial<Pick<Work, 'label' | 'advanced' | 'isPart'>> {
   readonly variants: readonly V[];
   /** The seeds that every variant uses, in order. Their number is the maximum number of runs of a variant. */
   readonly seeds: readonly string[];
@@ -57,31 +63,18 @@ interface Batch<V> {
 export const GROWING_MAX = 16;
 
 /** Yields after each run. If the command is interrupted, it ends although some variants are not complete. */
-export async function* runVariants<V extends Point, C extends Collector>(
-  {
-    variants,
-    seeds,
-    collect,
-    isInterleaved = false,
-    isSearched = false,
-    label = variants[0]?.name ?? '',
-    ...work
-  }: Plan<V, C>,
+export async function* runVariants<V extends Variant, C extends Collector>(
+  { variants, seeds, collect, isInterleaved = false, label = variants[0]?.name ?? '', ...work }: Plan<V, C>,
   runner: Runner,
 ): AsyncGenerator<VariantRuns<V, C>, void, void> {
   if (variants.length === 0 || seeds.length === 0) return;
-  const warm = await warmedUp(
-    await withChosenTimes(variants, runner, { isInterleaved, isSearched }),
-    seeds,
-    runner,
-  );
+  const warm = await warmedUp(await withChosenTimes(variants, runner, isInterleaved), seeds, runner);
   const open = new Map<V, OpenVariant<C>>(warm.map((variant) => [variant, { runs: 0 }]));
   const collectorOf = (variant: V) => (open.get(variant)!.collector ??= collect(variant));
   const wantedOf = (variant: V) => Math.min(collectorOf(variant).wanted ?? Infinity, seeds.length);
   const isGrowing = collectorOf(warm[0]!).wanted !== undefined;
-  const line =
-    work.progress ??
-    runner.progress({ label, runs: isGrowing || work.isPart ? undefined : open.size * seeds.length });
+  const planned = isGrowing || work.isPart ? undefined : open.size * seeds.length;
+  const rounds = withProgress(runner, { ...work, label, runs: planned });
   try {
     for (let done = 0; open.size > 0 && !runner.stopped;) {
       const round = [...open].slice(0, isGrowing ? GROWING_MAX : Infinity).map(([point, { runs }]) => ({
@@ -97,11 +90,10 @@ export async function* runVariants<V extends Point, C extends Collector>(
         jobs: jobsOf(isInterleaved ? interleaved(round, seeds) : round, open),
         // After the first round, the cost of a run is known.
         isPart: work.isPart || done > 0,
-        progress: progressOfRound(line, done),
         memo: memoFor(total, runner),
       };
       const earlier = done;
-      for await (const { outcome, job } of runAll('finished', ofRound, runner)) {
+      for await (const { outcome, job } of runAll('finished', ofRound, rounds)) {
         done += 1;
         const state = open.get(job.point);
         if (state === undefined) continue;
@@ -117,12 +109,12 @@ export async function* runVariants<V extends Point, C extends Collector>(
       if (!isGrowing || done === earlier) return;
     }
   } finally {
-    line.end();
+    rounds.end();
   }
 }
 
 /** Runs a single variant to its end, and returns its collector. Returns `undefined` if the command is interrupted. */
-export async function runVariant<V extends Point, C extends Collector>(
+export async function runVariant<V extends Variant, C extends Collector>(
   variant: V,
   plan: Omit<Plan<V, C>, 'variants'>,
   runner: Runner,
@@ -130,6 +122,34 @@ export async function runVariant<V extends Point, C extends Collector>(
   for await (const { collector, isComplete } of runVariants({ ...plan, variants: [variant] }, runner))
     if (isComplete) return collector;
   return undefined;
+}
+
+/** How a study limits a verdict. By default, it may use all that is left of the runner's budget. */
+export interface Terms extends Omit<Question, keyof Variant> {
+  /** The paths that the study varies. The verdict leaves a varied duration and a varied time of a fault as they are. */
+  readonly varied?: readonly string[];
+}
+
+/**
+ * Gives a variant the verdict of `foretell run`, from the runs of its measured period. Returns `undefined` if the command is
+ * interrupted, if no run has finished, or if a varied duration keeps the verdict of that period.
+ *
+ * @param variant as it was parsed, before any times were chosen
+ */
+export async function decideVariant(
+  variant: Variant,
+  measured: Trial,
+  { varied = [], ...terms }: Terms,
+  runner: Runner,
+): Promise<Decision | undefined> {
+  const { scenario, evaluator } = measured;
+  const isKept = varied.includes('duration');
+  if (evaluator.runs.length === 0 || (isKept && outcomeOfPeriod(scenario, evaluator).verdict !== 'pass'))
+    return undefined;
+  const limited = withVariedFaultsPinned(isKept ? notContinued(scenario) : scenario, varied);
+  const question = { ...variant, budget: runner.budget?.left, ...terms };
+  const first = limited === scenario ? measured : { scenario: limited, evaluator };
+  return runProcedure(decide(question, first), variant, runner);
 }
 
 /**
@@ -173,18 +193,17 @@ export async function begin(job: Job, runner: Runner): Promise<void> {
 }
 
 /** Chooses the times that the scenarios leave out. */
-export async function withChosenTimes<P extends Point>(
+export async function withChosenTimes<P extends Variant>(
   points: readonly P[],
   runner: Runner,
-  { isInterleaved, ...purpose }: Purpose & { readonly isInterleaved?: boolean } = {},
+  isInterleaved = false,
 ): Promise<readonly P[]> {
   const stated = points.map(({ scenario }) => scenario);
   if (!stated.some((each) => hasOpenTimes(each) || hasOpenWarmUp(each))) return points;
   const chosen: PlannedScenario[] = [];
   for (const point of points)
     chosen.push(
-      (await runProcedure(chooseTimes(point.scenario, point.models, purpose), point, runner)) ??
-        point.scenario,
+      (await runProcedure(chooseTimes(point.scenario, point.models, point), point, runner)) ?? point.scenario,
     );
   return (isInterleaved ? withEqualPeriods(stated, chosen) : chosen).map((scenario, i) => ({
     ...points[i]!,
@@ -215,12 +234,6 @@ function* jobsOf<V extends Point>(
 function interleaved<V>(round: readonly Batch<V>[], seeds: readonly string[]): readonly Batch<V>[] {
   return seeds.flatMap((_, i) => round.map((batch) => ({ ...batch, seeds: batch.seeds.slice(i, i + 1) })));
 }
-
-/** Continues the line of the earlier rounds. */
-const progressOfRound = (line: Progress, earlier: number): Progress => ({
-  update: (done, before, clocks) => line.update(earlier + done, before, clocks),
-  end() {},
-});
 
 /**
  * Detects the warm-up of each point's scenario with pilot runs. A point is returned unchanged if its warm-up is already

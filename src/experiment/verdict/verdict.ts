@@ -144,6 +144,17 @@ const asCutShort = (result: ExpectationResult): ExpectationResult =>
 export const isElsewhere = ({ followUp }: Decision): boolean =>
   followUp.moved !== undefined || followUp.heldUntil_s !== undefined;
 
+/** Whether a backlog that grew in the measured period settled later. The metrics must then be read anew from the shown runs. */
+export const hasSettled = (
+  { scenario, evaluator }: Trial,
+  decision: Decision | undefined,
+): decision is Decision =>
+  decision !== undefined &&
+  decision.shown.evaluator !== evaluator &&
+  decision.shown.scenario.timing?.isContinued !== scenario.timing?.isContinued &&
+  decision.followUp.continuedTo_s !== undefined &&
+  decision.followUp.moved === undefined;
+
 /** The uncertainty of measured inputs can leave an expectation open that the decision passes. */
 export function decided(result: Result, decision: Decision | undefined): Result {
   if (decision === undefined) return result;
@@ -163,4 +174,12 @@ export function decided(result: Result, decision: Decision | undefined): Result 
     }),
     ...(Object.keys(followUp).length > 0 && { followUp }),
   };
+}
+
+/** The rows remain those of the measured period, so that variants can be compared. The expectations are the decided ones. */
+export function withDecision(result: Result, decision: Decision | undefined): Result {
+  if (decision === undefined) return result;
+  if (decision.settings.length === 0) return decided(result, decision);
+  const { reasons, expectations } = decision;
+  return decided({ ...result, reasons, expectations }, decision);
 }

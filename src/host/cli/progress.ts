@@ -2,14 +2,12 @@
 
 import { basename } from 'node:path';
 import { formatCount } from '../../analysis/format.js';
-import type { Runner } from '../../experiment/run/runs.js';
+import type { Shown } from '../../experiment/run/runs.js';
 import type { RunClock } from '../../experiment/run/simulate/clock-listener.js';
 import { formatDuration, formatRatio } from '../../kernel/format.js';
 import { isConfined } from '../files/confinement.js';
 import { harmless } from '../files/terminal.js';
 import { send } from '../mcp/messages.js';
-
-type Shown = Parameters<Runner['progress']>[0];
 
 export interface ProgressOptions {
   /** Prints a line every ten seconds, even if stderr is not a terminal. */

@@ -1,9 +1,10 @@
 /** An interrupted search reports its best answer with the bracket, and a search starts no runs that it does not need. */
 import { expect, test } from 'vitest';
 import { sizingFinding } from '../../../reports/charts/sizing.js';
+import { withProgress } from '../../../src/experiment/run/progress.js';
 import type { Progress } from '../../../src/experiment/run/runs.js';
 import { runSizing } from '../../../src/experiment/search/size/run.js';
-import { createValueRuns } from '../../../src/experiment/search/size/value-runs.js';
+import { runVariant } from '../../../src/experiment/verdict/variants.js';
 import { variedOf } from '../../../src/host/cli/sizing.js';
 import { createInProcess } from '../../../src/host/executors/in-process.js';
 import { openScenario } from '../../../src/host/files/scenario-file.js';
@@ -93,8 +94,8 @@ test('the progress of a search counts its runs, and claims no total', async () =
     totals.push(runs);
     return { update: (done) => void counts.push(done), end() {} };
   };
-  const { run } = createValueRuns('a', point, String, { ...runnerOf(), progress });
-  await run(point.scenario, ['1', '2'], { number: 1, tried: 0 }, () => ({ add() {} }));
-  await run(point.scenario, ['3'], { number: 2, tried: 1 }, () => ({ add() {} }));
+  const runner = withProgress({ ...runnerOf(), progress }, { label: 'a', runs: undefined });
+  const collect = () => ({ add() {} });
+  await Promise.all([['1', '2'], ['3']].map((seeds) => runVariant(point, { seeds, collect }, runner)));
   expect([totals, counts.at(-1)]).toEqual([[undefined], 3]);
 });

@@ -7,7 +7,7 @@ import { createSizeEvaluator } from '../../../src/experiment/search/size/evaluat
 import { findSize } from '../../../src/experiment/search/size/find.js';
 import { advised, sourceOfText } from '../../support/advice.js';
 import { evaluated } from '../../support/evaluated.js';
-import { runnerOf } from '../../support/runner.js';
+import { runnerOf, valuesOf } from '../../support/runner.js';
 import { models } from '../../support/small-scenario.js';
 
 const SLO = 'mean(users) < 150ms';
@@ -95,17 +95,16 @@ describe('a search', () => {
       goal: undefined,
       goalByDefault: 'smallest',
       describe: (number) => ({ number, text: String(number) }),
-      scenarioAt: (number, duration = 12e9) =>
-        evaluated(FILE, {
-          duration: `${duration / 1e9}s`,
-          'nodes.api.count': String(number),
-          'nodes.api.resources.requests.cpu': cpu,
-        }).scenario,
-      async run(scenario, all, _value, collect) {
-        const collector = collect(scenario);
-        for (const seed of all) collector.add(runOne(scenario, models, seed));
-        return collector;
-      },
+      ...valuesOf(
+        models,
+        (number) =>
+          evaluated(FILE, {
+            duration: '12s',
+            'nodes.api.count': String(number),
+            'nodes.api.resources.requests.cpu': cpu,
+          }).scenario,
+        (scenario, seed) => runOne(scenario, models, seed),
+      ),
     });
     expect(answer?.number).toBe(count);
   });

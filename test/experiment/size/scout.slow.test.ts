@@ -7,7 +7,7 @@ import { seedsOf } from '../../../src/experiment/run/simulate.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { findSize } from '../../../src/experiment/search/size/find.js';
 import { designs } from '../../support/designs.js';
-import { runValuesBy } from '../../support/runner.js';
+import { valuesOf } from '../../support/runner.js';
 import { models, parsed } from '../queues.js';
 
 const { runCommand } = designs();
@@ -28,17 +28,20 @@ async function largestWait(stepsIn = (steps: number, _seed: string) => steps) {
     goalByDefault: 'largest',
     seeds: seedsOf('1', 10),
     confidence: 0.95,
-    scenarioAt: (steps) => parsed(design(10 * steps)),
     describe: (number) => ({ number, text: `${number}` }),
-    run: runValuesBy((scenario, seed, steps) => {
-      runs.push(steps);
-      const run = runOne(
-        { ...scenario, nodes: parsed(design(10 * stepsIn(steps, seed))).nodes },
-        models,
-        seed,
-      );
-      return { ...run, summary: { ...run.summary, events: 1e6 } };
-    }),
+    ...valuesOf(
+      models,
+      (steps) => parsed(design(10 * steps)),
+      (scenario, seed, steps) => {
+        runs.push(steps);
+        const run = runOne(
+          { ...scenario, nodes: parsed(design(10 * stepsIn(steps, seed))).nodes },
+          models,
+          seed,
+        );
+        return { ...run, summary: { ...run.summary, events: 1e6 } };
+      },
+    ),
   });
   return { ...found, runsOf: (steps: number) => runs.filter((each) => each === steps).length };
 }

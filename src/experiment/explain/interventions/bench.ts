@@ -8,8 +8,9 @@ import { isMovable } from '../../../scenario/timing.js';
 import { theoryOf } from '../../predict/theory.js';
 import type { Point } from '../../run/job.js';
 import { withShortened, withTimes } from '../../run/other-times.js';
+import { withProgress } from '../../run/progress.js';
 import { type PlannedScenario, type RunPlan, withPlan } from '../../run/run-plan.js';
-import type { Progress, Runner } from '../../run/runs.js';
+import type { Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';
 import { needsPilots } from '../../run/warm-up.js';
 import { workOf } from '../../verdict/budget.js';
@@ -17,8 +18,8 @@ import { createEvaluator, type Evaluator } from '../../verdict/evaluator.js';
 import { addsRuns } from '../../verdict/stopping.js';
 import { hasOpenTimes, hasOpenWarmUp } from '../../verdict/times/horizon.js';
 import { checking } from '../../verdict/trials.js';
-import { begin, runProcedure, runVariant, runVariants, withChosenTimes } from '../../verdict/variants.js';
-import { type Decision, decide } from '../../verdict/verdict.js';
+import { begin, decideVariant, runVariant, runVariants, withChosenTimes } from '../../verdict/variants.js';
+import type { Decision } from '../../verdict/verdict.js';
 import type { Editable } from './candidate.js';
 import type { Excerpt } from './excerpt.js';
 import { type Observation, observationOf } from './observation.js';
@@ -79,9 +80,10 @@ const outlastsGracePeriod = (variant: LoadedScenario, base: LoadedScenario): boo
 export function createBench(
   { source, settings }: Editable,
   label: string,
-  runner: Runner,
+  host: Runner,
   shown?: PlannedScenario,
 ): Bench {
+  const runner = withProgress(host, { label: `${source.file}: ${label}`, runs: undefined });
   const load = loaderOf({ source, settings }, shown);
   const counts = { runs: 0, wholeRuns: 0, skippedWork: 0 };
   let eventsMax = Infinity;
@@ -98,11 +100,6 @@ export function createBench(
     return { ...stated, scenario: { ...stated.scenario, seed }, name: source.file };
   };
   const warmed = withCommonWarmUp(() => pointOf([], 0, false), runner);
-  const line = runner.progress({ label: `${source.file}: ${label}`, runs: undefined });
-  const progress: Progress = {
-    update: (_, before, clocks) => line.update(counts.runs, before, clocks),
-    end: line.end,
-  };
   const observe: Bench['observe'] = async (variants, seeds, options = {}) => {
     const { wanted, stopsIfHopeless, excerpt, hasOwnTimes } = options;
     const observations = variants.map((): Observation | undefined => undefined);
@@ -118,7 +115,6 @@ export function createBench(
       seeds,
       collect,
       isPart: true,
-      progress,
     };
     for await (const { variant, collector, isComplete } of runVariants(plan, runner)) {
       const isChanged = variants[variant.index]!.length > 0;
@@ -136,19 +132,18 @@ export function createBench(
     load,
     // Some mistakes in a variant show only when it runs. They must not cost the user the verdict.
     observe: (variants, ...rest) =>
-      observe(variants, ...rest).catch(ifMistake(variants.map(() => undefined))),
+      observe(variants, ...rest)
+        .catch(ifMistake(variants.map(() => undefined)))
+        .finally(runner.end),
     prepare: (changes, seed) => begin({ point: pointOf(changes, 0, false), seed }, runner),
     decide(changes, seeds, wanted) {
       const stated = statedWith(changes, seeds[0]!);
       const collect = (point: Point) => collectorOf(point, seeds.length, wanted);
-      const question = { ...stated, hasFixedRuns: !addsRuns(stated.scenario) };
-      return runVariant(stated, { seeds, collect, isPart: true, progress }, runner)
-        .then(
-          (measured) =>
-            measured &&
-            runProcedure(decide({ ...question, budget: runner.budget?.left }, measured), stated, runner),
-        )
-        .catch(ifMistake(undefined));
+      const terms = { hasFixedRuns: !addsRuns(stated.scenario) };
+      return runVariant(stated, { seeds, collect, isPart: true }, runner)
+        .then((measured) => measured && decideVariant(stated, measured, terms, runner))
+        .catch(ifMistake(undefined))
+        .finally(runner.end);
     },
     counts,
   };

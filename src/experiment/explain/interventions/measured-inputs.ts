@@ -3,7 +3,7 @@
 import type { Remedy } from '../../../analysis/results/advice.js';
 import type { Override } from '../../../scenario/settings.js';
 import type { Runner } from '../../run/runs.js';
-import { type End, movedBy, strainsOfPass, unfavourableEnd } from '../uncertainty/ends.js';
+import { endOfPass } from '../uncertainty/ends.js';
 import { measuredInputs } from '../uncertainty/inputs.js';
 import type { Editable } from './candidate.js';
 import { enlarged, namesOf, type Trials } from './remedies.js';
@@ -25,19 +25,10 @@ const LARGER = [1, 1.4, 2, 4];
 export async function remedyAtEnd(moves: readonly Move[], study: Study): Promise<Remedy['uncertainty']> {
   const { design, seeds, runner, trials } = study;
   const { source } = design;
-  const load = (some: readonly Move[]) => source.loadAgain([...design.settings, ...settingsOf(some)]);
-  const endOf = (some: readonly Move[]) =>
-    unfavourableEnd(
-      { designs: [{ ...load(some), name: source.file }], seeds, strainsOf: strainsOfPass },
-      runner,
-    );
-  const passesAt = ({ shift }: End, some: readonly Move[]) => {
-    const moved = {
-      ...source,
-      loadAgain: (all: readonly Override[]) => movedBy(shift, source.loadAgain(all)),
-    };
-    return study.passes(settingsOf(some), { ...design, source: moved });
-  };
+  const settingsWith = (some: readonly Move[]) => [...design.settings, ...settingsOf(some)];
+  const endOf = (some: readonly Move[]) => endOfPass(source, settingsWith(some), { seeds }, runner);
+  const passesAt = (moved: Pick<Editable, 'source'>, some: readonly Move[]) =>
+    study.passes(settingsOf(some), { ...design, source: moved.source });
   const end = await endOf(moves);
   if (end === undefined) return undefined;
   const { inputs } = end;
@@ -48,7 +39,8 @@ export async function remedyAtEnd(moves: readonly Move[], study: Study): Promise
     if (namesOf(larger).label === namesOf(last).label) continue;
     last = larger;
     // A remedy that changes a measured value makes it another input.
-    const isCovered = measuredInputs(load(larger).scenario).every(({ id }) => end.shift.has(id));
+    const { scenario } = source.loadAgain(settingsWith(larger));
+    const isCovered = measuredInputs(scenario).every(({ id }) => end.shift.has(id));
     const own = isCovered ? end : await endOf(larger);
     if (own === undefined || !(await passesAt(own, larger))) continue;
     const confirmation = await trials.confirm(settingsOf(larger));

@@ -11,6 +11,8 @@ import type { MovedInput } from '../../../analysis/results/uncertainty.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import { log1p } from '../../../kernel/math.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import type { Override } from '../../../scenario/settings.js';
+import type { ScenarioFile } from '../../../scenario/source.js';
 import { theoryOf } from '../../predict/theory.js';
 import type { FinishedRun, Point } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
@@ -95,6 +97,27 @@ export async function unfavourableEnd(question: Question, runner: Runner): Promi
   if (together === undefined) return undefined;
   const { z } = greatest([...together, ...alone], ({ strains }) => sumOf(strains, weightOf))!;
   return { shift: shiftOf(z), inputs: movedInputs(inputs, z) };
+}
+
+/** The unfavourable end of a design that passes, with the file whose inputs have moved there. */
+export async function endOfPass<
+  S extends Pick<ScenarioFile, 'file' | 'loadAgain'> & Partial<Pick<ScenarioFile, 'load'>>,
+>(
+  source: S,
+  settings: readonly Override[],
+  question: Pick<Question, 'seeds' | 'inputs'>,
+  runner: Runner,
+): Promise<(End & { readonly source: S }) | undefined> {
+  const designs = [{ ...source.loadAgain(settings), name: source.file }];
+  const end = await unfavourableEnd({ ...question, designs, strainsOf: strainsOfPass }, runner);
+  if (end === undefined) return undefined;
+  const { load, loadAgain } = source;
+  const moved = {
+    ...source,
+    ...(load && { load: async (all?: readonly Override[]) => movedBy(end.shift, await load(all)) }),
+    loadAgain: (all: readonly Override[]) => movedBy(end.shift, loadAgain(all)),
+  };
+  return { ...end, source: moved };
 }
 
 export const isSameEnd = (a: End, b: End): boolean =>

@@ -1,8 +1,7 @@
 /** Repeats the search for the cheapest design at the unfavourable end of the measured inputs. */
 import type { CheapestResult } from '../../../analysis/results/cheapest.js';
-import { strainsOfPass, unfavourableEnd } from '../../explain/uncertainty/ends.js';
+import { endOfPass } from '../../explain/uncertainty/ends.js';
 import type { Runner } from '../../run/runs.js';
-import { movedFile } from '../size/measured-inputs.js';
 import { settingsOf } from './grid.js';
 import { type CheapestSearch, findCheapest } from './run.js';
 
@@ -17,10 +16,9 @@ export async function cheapestAtEnd(
   const at = axes.map(({ numbers, describe }, i) =>
     numbers.findIndex((number) => describe(number).text === answer.values[i]),
   );
-  const loaded = source.loadAgain([...fixed, ...(plan?.fixed ?? []), ...settingsOf(axes, at)]);
-  const designs = [{ ...loaded, name: source.file }];
-  const end = await unfavourableEnd({ designs, seeds, strainsOf: strainsOfPass }, runner);
-  const again = end && (await findCheapest({ ...search, source: movedFile(end.shift, source) }, runner));
+  const settings = [...fixed, ...(plan?.fixed ?? []), ...settingsOf(axes, at)];
+  const end = await endOfPass(source, settings, { seeds }, runner);
+  const again = end && (await findCheapest({ ...search, source: end.source }, runner));
   if (!again || again.interrupted) return {};
   const unfavourable = again.answer && { text: again.answer.text, number: again.answer.cost };
   return { uncertainty: { inputs: end.inputs, holds: unfavourable?.text === answer.text, unfavourable } };

@@ -12,13 +12,12 @@ import { currencyIn } from '../../../scenario/price.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Override } from '../../../scenario/settings.js';
 import { trafficOf } from '../../explain/traffic.js';
-import { theoryOf } from '../../predict/theory.js';
+import { withProgress } from '../../run/progress.js';
 import type { Runner } from '../../run/runs.js';
-import { seedsOf } from '../../run/simulate.js';
 import { SEEDS } from '../../verdict/constants.js';
+import { withPeriod } from '../../verdict/times/horizon.js';
 import { isProvisional } from '../size/decide.js';
-import type { EvidenceOptions } from '../size/evidence.js';
-import { evidenceFor } from '../size/evidence.js';
+import { evidenceFor, evidenceOptionsOf } from '../size/evidence.js';
 import {
   assumedAround,
   decidingBound,
@@ -30,9 +29,6 @@ import {
 } from '../size/outcome.js';
 import { type Loss, rerunOf, type Sizing, sloFields } from '../size/run.js';
 import { requireHardware } from '../size/unstated-hardware.js';
-import type { Position } from '../size/value-runs.js';
-import { createValueRuns } from '../size/value-runs.js';
-import { withPeriod } from '../variant-verdict.js';
 import { designsOf, type GridAxis, settingsOf } from './grid.js';
 import type { PodPlan, SizedMemory } from './pods.js';
 import { createDesignSearch, type Design, type DesignSearch, type Exclusion, type Trial } from './search.js';
@@ -58,32 +54,29 @@ export async function findCheapest(
     ...fixed,
     ...(plan ? [...plan.fixed, ...settingsOf(axes, plan.prior.first.at)] : []),
   ]);
-  const seeds = seedsOf(request.seed ?? base.scenario.seed, Math.max(2, request.runs ?? SEEDS.max));
-
   const designs = plan?.designs ?? designsOf(source, fixed, axes);
   const search = createDesignSearch<DesignTrial>(designs, saferOf, plan?.prior);
-  const { end, ...valueRuns } = createValueRuns(
-    file,
-    base,
-    (index) => designName(axes, designs[index]!),
-    runner,
-  );
   const trials: DesignTrial[] = [];
-  const hasStatedRuns = request.runs !== undefined;
-  const evaluation = { seeds, confidence, hasStatedRuns, isCostApart: true, ...valueRuns };
-  const loadsOf = (scenario: Scenario) => theoryOf(scenario, base.models, []).loads;
+  const status = () => `${formatCount(trials.length, 'value')} tested, `;
+  const study = withProgress(runner, { label: file, runs: undefined }, status);
+  const options = { ...evidenceOptionsOf(request, base, study), isCostApart: true };
+  const { seeds } = options;
   const testLosses: TestLosses = async (design, more, isFinal) => {
-    const value = { number: designs.indexOf(design), tried: trials.length };
     const all: DesignTrial[] = [];
     for (const loss of losses) {
-      const scenarioAt = (index: number) =>
-        source.loadAgain([
-          ...loss.fixed,
-          ...(plan?.fixed ?? []),
-          ...settingsOf(axes, designs[index]!.at),
-          ...more,
-        ]).scenario;
-      const tried = await testedUntil(isFinal, value, { ...evaluation, scenarioAt, loadsOf });
+      const settings = [...loss.fixed, ...(plan?.fixed ?? []), ...settingsOf(axes, design.at), ...more];
+      const { scenario } = source.loadAgain(settings);
+      const variant = { ...base, scenario, name: `${file}: ${designName(axes, design)}` };
+      const state = {
+        isMisled: false,
+        isCostly: false,
+        runsToHold: 0,
+        workLeft: runner.budget?.left ?? Infinity,
+      };
+      const tried = await testedUntil(
+        isFinal,
+        evidenceFor(designs.indexOf(design), variant, DESIGN_WORTH, options, state),
+      );
       if (tried === undefined) return undefined;
       const surcharge = plan?.surchargeOf([...settingsOf(axes, design.at), ...more], tried.evaluation) ?? 0;
       all.push(trialOf(design, tried, loss, surcharge));
@@ -95,7 +88,7 @@ export async function findCheapest(
     const trial = await testDesign(design, testLosses, plan, isFinal);
     if (trial?.verdict === 'pass') requireHardware(file, designName(axes, design), trial.evaluation);
     return trial;
-  }).finally(end);
+  }).finally(study.end);
   if (interrupted) runner.report(`interrupted after ${formatCount(trials.length, 'design')}`);
   if (trials.length === 0) return undefined;
   const searched = { scenario: base.scenario, axes, designs, trials, search, plan };
@@ -129,18 +122,8 @@ export async function findCheapest(
 const DESIGN_WORTH = 4;
 
 /** Gathers evidence until the side of a design is known or, if `isFinal` asks for it, until its verdict is final. */
-async function testedUntil(
-  isFinal: (measured: TestedValue) => boolean,
-  position: Position,
-  options: EvidenceOptions,
-) {
-  const state = {
-    isMisled: false,
-    isCostly: false,
-    runsToHold: 0,
-    workLeft: options.budget?.left ?? Infinity,
-  };
-  for await (const each of evidenceFor(position, DESIGN_WORTH, options, state)) {
+async function testedUntil(isFinal: (measured: TestedValue) => boolean, stages: AsyncIterable<TestedValue>) {
+  for await (const each of stages) {
     const lacksTime =
       each.evaluation.verdict === 'inconclusive' && each.probe.runs >= SEEDS.min && isProvisional(each);
     if (each.probe.isFinal || ((each.probe.side || lacksTime) && !isFinal(each))) return each;

@@ -20,10 +20,9 @@ import { outcomeOfPeriod } from '../../verdict/reasons.js';
 import { addsRuns } from '../../verdict/stopping.js';
 import { isComplete, seedsForPass } from '../../verdict/trials.js';
 import { precisionNote, type SeedOptions, seedsRequested, seedsText } from '../../verdict/until-ci.js';
-import { type Collector, type Plan, runVariants } from '../../verdict/variants.js';
-import type { Decision } from '../../verdict/verdict.js';
+import { type Collector, decideVariant, type Plan, runVariants } from '../../verdict/variants.js';
+import { type Decision, hasSettled } from '../../verdict/verdict.js';
 import { type Comparison, createComparison, type ScenarioPair } from '../compare.js';
-import { decideVariant, hasSettled } from '../variant-verdict.js';
 
 export type Side = Pick<ComparedSide, 'name' | 'file' | 'settings'> & { readonly loaded: LoadedScenario };
 
@@ -134,7 +133,7 @@ async function decideSides(sides: ScenarioPair<Side>, comparison: Comparison, ru
   const variants: Point[] = [];
   for (const [i, trial] of trials.entries()) {
     const stated = { ...sides[i]!.loaded, name: sides[i]!.file };
-    const decision = await decideVariant(stated, trial, varied, runner);
+    const decision = await decideVariant(stated, trial, { varied, hasFixedRuns: true }, runner);
     decisions.push(decision);
     variants.push({ ...stated, scenario: (hasSettled(trial, decision) ? decision.shown : trial).scenario });
   }

@@ -16,8 +16,9 @@ import { assumedIn } from '../../explain/assumed-values.js';
 import type { Point } from '../../run/job.js';
 import { loadOf } from '../../run/load.js';
 import { withTimes } from '../../run/other-times.js';
+import { withProgress } from '../../run/progress.js';
 import { withPlan } from '../../run/run-plan.js';
-import type { Budget, Runner } from '../../run/runs.js';
+import { derivedFrom, type Runner } from '../../run/runs.js';
 import { runCommand, settingText } from '../../run/seeds.js';
 import { seedsOf } from '../../run/simulate.js';
 import { slowestTimerOf } from '../../run/slowest-timer.js';
@@ -25,10 +26,10 @@ import { budgetOf, withBudget, withShare } from '../../verdict/budget.js';
 import { SEEDS } from '../../verdict/constants.js';
 import { addsRuns } from '../../verdict/stopping.js';
 import { chooseTimes } from '../../verdict/times/horizon.js';
-import { checking, type Procedure, trialOf } from '../../verdict/trials.js';
+import { checking, type Procedure, type Trial, trialOf } from '../../verdict/trials.js';
 import { type SeedOptions, seedsRequested } from '../../verdict/until-ci.js';
-import { collectFinished, runProcedure, runVariant } from '../../verdict/variants.js';
-import { type Decision, decide, isElsewhere, type Question } from '../../verdict/verdict.js';
+import { collectFinished, decideVariant, runProcedure, runVariant } from '../../verdict/variants.js';
+import { type Decision, isElsewhere } from '../../verdict/verdict.js';
 import { type Mode, modesOf, objectivesOf, settingsFor } from './list.js';
 
 export interface FailureStudy extends Pick<SeedOptions, 'seed' | 'runs'> {
@@ -65,33 +66,17 @@ export async function runFailureModes(
   const modes = modesOf(base);
   const missedAnyway = await missedWithoutFaults(study, base, runner).catch(ifMistake([]));
   const found = new Map<Mode, FailureMode>();
-  const line = runner.progress({ label: source.file, runs: undefined });
-  let runs = 0;
   const executor = await runner.executor(SEEDS.min * modes.length, true);
   // Each mode needs its runs one after the other, so several modes share the threads and one line of progress.
-  const shared: Runner = {
-    ...runner,
-    get stopped() {
-      return runner.stopped;
-    },
-    progress() {
-      let counted = 0;
-      return {
-        update(done) {
-          runs += done - counted;
-          counted = done;
-          line.update(runs, `${found.size} of ${modes.length} failure modes, `);
-        },
-        end() {},
-      };
-    },
-  };
+  const status = () => `${found.size} of ${modes.length} failure modes, `;
+  const shared = withProgress(runner, { label: source.file, runs: undefined }, status);
   const soFar = (): Modes => ({
     failureModes: modes.flatMap((mode) => found.get(mode) ?? []).sort(byHarm),
     ...(missedAnyway.length > 0 && { missedAnyway }),
     missing: modes.flatMap((mode) => (found.has(mode) ? [] : mode.text)),
   });
-  const whole = withBudget(shared, budgetOf(base.scenario));
+  // The modes have a memo of their own, because they would displace the runs of a search beside them.
+  const whole = withBudget(derivedFrom(shared, { host: shared }), budgetOf(base.scenario));
   const waiting = modes.map((mode) => [mode, withShare(whole, 1 / modes.length)] as const).values();
   const work = async () => {
     for (const [mode, own] of waiting) {
@@ -101,7 +86,7 @@ export async function runFailureModes(
       onMode?.(soFar());
     }
   };
-  await Promise.all(numbersFrom(0, Math.max(2, executor.atOnce)).map(work)).finally(line.end);
+  await Promise.all(numbersFrom(0, Math.max(2, executor.atOnce)).map(work)).finally(shared.end);
   return soFar();
 }
 
@@ -119,7 +104,7 @@ async function missedWithoutFaults(
     { path: 'expect', value: JSON.stringify(suspects) },
   ]);
   const point = { ...intact, name: `${source.file}: no failure` };
-  const found = await runProcedure(examine(point, seedsOf(scenario.seed, RUNS_MAX), {}), point, runner);
+  const found = await examine(point, seedsOf(scenario.seed, RUNS_MAX), false, runner);
   return (found?.decision.expectations ?? []).flatMap(({ text, verdict, checked }) =>
     verdict === 'fail' && checked > 0 ? text : [],
   );
@@ -196,8 +181,7 @@ async function runMode(
   const point = pointOf(study, mode, settings);
   const hasFixedRuns = study.runs !== undefined || !addsRuns(point.scenario);
   const seeds = seedsRequested(hasFixedRuns ? study : { ...study, runs: RUNS_MAX }, point.scenario);
-  const { budget } = runner;
-  const found = await runProcedure(examine(point, seeds, { hasFixedRuns, budget }), point, runner);
+  const found = await examine(point, seeds, hasFixedRuns, runner);
   if (found === undefined || found.runs.length === 0) return undefined;
   const { scenario, decision, runs } = found;
   const { verdict, reasons, expectations, followUp } = decision;
@@ -222,12 +206,18 @@ async function runMode(
   };
 }
 
+async function examine(point: Point, seeds: readonly string[], hasFixedRuns: boolean, runner: Runner) {
+  const found = await runProcedure(measure(point, seeds, hasFixedRuns), point, runner);
+  const decision = found && (await decideVariant(point, found, { hasFixedRuns, stopping: STOPPING }, runner));
+  return decision && { ...found, decision };
+}
+
 /** One run can decide a verdict, but the intervals need more. */
-function* examine(
+function* measure(
   { scenario: stated, models }: Point,
   seeds: readonly string[],
-  { hasFixedRuns = false, budget }: Pick<Question, 'hasFixedRuns'> & { readonly budget?: Budget | undefined },
-): Procedure<{ readonly scenario: Scenario; readonly decision: Decision; readonly runs: Runs }> {
+  hasFixedRuns: boolean,
+): Procedure<Trial & { readonly runs: Runs }> {
   const scenario = yield* chooseTimes(stated, models);
   const measured = yield* trialOf(scenario, models, seeds, hasFixedRuns ? undefined : STOPPING);
   const collector = collect();
@@ -236,14 +226,7 @@ function* examine(
     seeds: seedsOf(seeds[0]!, Math.max(SEEDS.min, measured.evaluator.runs.length)),
     collector,
   };
-  return {
-    scenario,
-    runs: collector.values,
-    decision: yield* decide(
-      { hasFixedRuns, budget: budget?.left, scenario: stated, models, stopping: STOPPING },
-      measured,
-    ),
-  };
+  return { ...measured, runs: collector.values };
 }
 
 function estimateOf(values: readonly number[], max = Infinity): FailureMode['errors'] {

@@ -11,8 +11,8 @@ import { type Examination, type Examined, rateIn } from '../../collapse/examine.
 import type { Design } from '../../collapse/triggers.js';
 import type { Load } from '../../run/load.js';
 import type { Runner } from '../../run/runs.js';
+import { withPeriod } from '../../verdict/times/horizon.js';
 import { collectFinished, runVariant } from '../../verdict/variants.js';
-import { withPeriod } from '../variant-verdict.js';
 
 /** A scenario at its limit. */
 export interface AtLimit {

@@ -22,6 +22,7 @@ import { burstOf, type Load, loadOf } from '../../run/load.js';
 import { inAdvance, type Runner } from '../../run/runs.js';
 import { withShare } from '../../verdict/budget.js';
 import { goodputOf, totalOf } from '../../verdict/statistics/goodput.js';
+import { withPeriod } from '../../verdict/times/horizon.js';
 import { costOf } from '../../verdict/trials.js';
 import { type Axis, axisNear, axisOf, loadAxis, sessionsAxis } from '../size/axis.js';
 import { bottleneckOf } from '../size/bottleneck.js';
@@ -31,7 +32,6 @@ import { PRECISION } from '../size/find.js';
 import { searchAtEnd } from '../size/measured-inputs.js';
 import type { TestedValue } from '../size/outcome.js';
 import { runSizing, type Sized, type Sizing } from '../size/run.js';
-import { withPeriod } from '../variant-verdict.js';
 import { createLaboratory } from './laboratory.js';
 import { type StabilityRequest, stabilityOf } from './stability.js';
 

@@ -1,9 +1,11 @@
 /** Gives a value the verdict of `foretell run`. Until then, it has only the verdict of its measured period. */
 
 import type { Reason } from '../../../analysis/results/reason.js';
+import type { Runner } from '../../run/runs.js';
 import { isAboutLater, verdictOfReason } from '../../verdict/reasons.js';
 import { durationWanted } from '../../verdict/sample.js';
 import type { Trial } from '../../verdict/trials.js';
+import { decideVariant, type Variant } from '../../verdict/variants.js';
 import { type Decision, isElsewhere, type Question } from '../../verdict/verdict.js';
 import {
   concernsValue,
@@ -14,13 +16,6 @@ import {
 } from './evaluate.js';
 import { overBudget, type TestedValue } from './outcome.js';
 import { probeAt } from './probe.js';
-
-/** Runs `decide` for a value. Returns `undefined` if it is interrupted. */
-export type Decide = (
-  question: Omit<Question, 'models'>,
-  measured: Trial,
-  number: number,
-) => Promise<Decision | undefined>;
 
 /** Whether only longer runs can confirm or dismiss a reason. */
 export const needsTime = (reason: Reason, trial: Trial): boolean =>
@@ -40,12 +35,12 @@ export function isProvisional({ evaluation, followUp }: TestedValue): boolean {
 /** Returns `undefined` if it is interrupted. With `isScouting`, the result is not final, and only a pass is confirmed. */
 export async function decideValue(
   value: TestedValue,
-  options: SizeEvaluatorOptions & { readonly decide?: Decide; readonly hasStatedRuns?: boolean },
+  variant: Variant,
+  options: SizeEvaluatorOptions & { readonly runner: Runner; readonly hasStatedRuns?: boolean },
   { isScouting = false, ...limits }: Pick<Question, 'isScouting' | 'budget' | 'sampleWork'>,
 ): Promise<TestedValue | undefined> {
-  const { decide, confidence, seeds, hasStatedRuns } = options;
-  if (!isProvisional(value) || decide === undefined)
-    return { ...value, probe: { ...value.probe, isFinal: true } };
+  const { runner, confidence, seeds, hasStatedRuns } = options;
+  if (!isProvisional(value)) return { ...value, probe: { ...value.probe, isFinal: true } };
   const { trial, budget, unevaluated } = value.evaluation;
   const isApart = (reason: Reason) =>
     reason.kind === 'expectation'
@@ -54,11 +49,7 @@ export async function decideValue(
           unevaluated.some(({ text }) => text === reason.expectation.text))
       : !concernsValue(reason, trial.scenario);
   const stopping = { confidence, isScreening: isScouting, ...(hasStatedRuns && { runsMax: seeds.length }) };
-  const decision = await decide(
-    { scenario: value.stated, stopping, isApart, isScouting, ...limits },
-    trial,
-    value.number,
-  );
+  const decision = await decideVariant(variant, trial, { stopping, isApart, isScouting, ...limits }, runner);
   if (decision === undefined) return undefined;
   const { followUp, shown, settings } = decision;
   const evaluation = evaluationAfter(decision, value.evaluation);

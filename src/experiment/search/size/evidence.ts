@@ -4,34 +4,45 @@ import { isCloseCall } from '../../../analysis/results/reason-kinds.js';
 import type { ByEffort } from '../../../analysis/stats/crossing/fit.js';
 import { sumOf } from '../../../kernel/collect.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import type { LoadedScenario } from '../../../scenario/source.js';
 import type { StatedQueue } from '../../predict/stated-queue.js';
+import { theoryOf } from '../../predict/theory.js';
 import { withPlan } from '../../run/run-plan.js';
-import type { Budget } from '../../run/runs.js';
+import type { Runner } from '../../run/runs.js';
+import { seedsOf } from '../../run/simulate.js';
 import { needsPilots } from '../../run/warm-up.js';
 import { ceilingOf, workOf } from '../../verdict/budget.js';
 import { ALLOWANCE, CLOSE_SHARE, FLOOR, RUN_OVERHEAD, SEEDS } from '../../verdict/constants.js';
 import { hasOpenTimes } from '../../verdict/times/horizon.js';
 import { costOf, isComplete, seedsForPass, type Trial } from '../../verdict/trials.js';
-import { type Decide, decideValue, isProvisional } from './decide.js';
+import type { SeedOptions } from '../../verdict/until-ci.js';
+import { runVariant, type Variant } from '../../verdict/variants.js';
+import { decideValue, isProvisional } from './decide.js';
 import type { SizeEvaluator } from './evaluate.js';
 import { createSizeEvaluator, type SizeEvaluation, type SizeEvaluatorOptions } from './evaluate.js';
 import type { TestedValue } from './outcome.js';
 import { probeAt } from './probe.js';
-import type { Position, RunValue } from './value-runs.js';
 
 export interface EvidenceOptions extends Omit<SizeEvaluatorOptions, 'loads'> {
   /** Whether the user has chosen the number of seeds. Otherwise a budget limits the runs of a close value. */
   readonly hasStatedRuns?: boolean;
-  /** Builds the scenario for a value, with the bounds as expectations. */
-  readonly scenarioAt: (number: number) => Scenario;
-  readonly run: RunValue;
-  /** The budget to which `run` and `decide` charge their runs. */
-  readonly budget?: Pick<Budget, 'left'> | undefined;
-  /** Without it, the verdicts of the measured period are final. */
-  readonly decide?: Decide;
+  readonly runner: Runner;
   /** Returns the loads of a scenario's stations, where the scenario states them; see `steadiness.ts`. */
   readonly loadsOf?: (scenario: Scenario) => ReadonlyMap<string, StatedQueue>;
 }
+
+/** The options that all values of a search share. */
+export const evidenceOptionsOf = (
+  { seed, runs, confidence }: Pick<SeedOptions, 'seed' | 'runs'> & Pick<EvidenceOptions, 'confidence'>,
+  { scenario, models }: LoadedScenario,
+  runner: Runner,
+): EvidenceOptions => ({
+  seeds: seedsOf(seed ?? scenario.seed, Math.max(2, runs ?? SEEDS.max)),
+  hasStatedRuns: runs !== undefined,
+  confidence,
+  runner,
+  loadsOf: (at) => theoryOf(at, models, []).loads,
+});
 
 /** What a search has learned from its other values. */
 interface SearchState {
@@ -62,17 +73,18 @@ export const isCostly = (trial: Trial): boolean => costOf(trial) >= COSTLY_WORK;
  * Yields the value after one run, after three, after the floor, after each doubling, and with the verdict of
  * `foretell run`. It ends early if the command is interrupted.
  *
+ * @param variant the scenario of the value, with the bounds as expectations
  * @param worth a factor on the budget
  */
 export async function* evidenceFor(
-  position: Position,
+  number: number,
+  variant: Variant,
   worth: number,
   options: EvidenceOptions,
   state: SearchState,
 ): AsyncGenerator<TestedValue, void, void> {
   const { seeds } = options;
-  const { number } = position;
-  const stated = options.scenarioAt(number);
+  const { scenario: stated } = variant;
   const { isMisled } = state;
   const shareOf = (part: number) => Math.min(part * ceilingOf(stated), ALLOWANCE.sample * state.workLeft);
   const work = shareOf(CLOSE_SHARE * Math.min(worth, WORTH_MAX));
@@ -88,10 +100,11 @@ export async function* evidenceFor(
   };
   // Pilot runs must reach their end.
   if (state.isCostly && !needsPilots(stated) && !hasOpenTimes(stated)) {
-    const first = await createSample(withPlan(stated, { stopsIfHopeless: HOPELESS }), position, options)(1);
+    const scenario = withPlan(stated, { stopsIfHopeless: HOPELESS });
+    const first = await createSample({ ...variant, scenario }, options)(1);
     if (first && !isComplete(first.evaluation().trial)) yield testedOf(first.evaluation(), false);
   }
-  const extend = createSample(stated, position, options);
+  const extend = createSample(variant, options);
   for (let wanted = 1; ;) {
     const sample = await extend(wanted);
     if (sample === undefined) return;
@@ -117,14 +130,15 @@ export async function* evidenceFor(
       sampleWork: isClose && verdict !== 'pass' ? work : undefined,
     };
     if (isMisled && runs <= SEEDS.min && (isLast || !isEarly) && isProvisional(tested)) {
-      const scouted = await decideValue(tested, options, { ...limits, isScouting: true });
+      const scouted = await decideValue(tested, variant, options, { ...limits, isScouting: true });
       if (scouted === undefined) return;
       yield scouted;
     } else if (isLast ? isProvisional(tested) : !isEarly && !Number.isNaN(tested.probe.excess))
       if (!isMisled || runs <= SEEDS.min) yield tested;
     if (isLast) {
       const decided =
-        (await asOverload(tested, options, limits)) ?? (await decideValue(tested, options, limits));
+        (await asOverload(tested, variant, options, limits)) ??
+        (await decideValue(tested, variant, options, limits));
       if (decided !== undefined) yield decided;
       return;
     }
@@ -139,28 +153,30 @@ export async function* evidenceFor(
  */
 async function asOverload(
   tested: TestedValue,
+  variant: Variant,
   options: EvidenceOptions,
-  limits: Parameters<typeof decideValue>[2],
+  limits: Parameters<typeof decideValue>[3],
 ): Promise<TestedValue | undefined> {
   if (!tested.evaluation.isGrowing || tested.probe.side !== 'fail') return undefined;
-  const scouted = await decideValue(tested, options, { ...limits, isScouting: true });
+  const scouted = await decideValue(tested, variant, options, { ...limits, isScouting: true });
   return scouted?.evaluation.verdict === 'fail'
     ? { ...scouted, probe: { ...scouted.probe, side: 'fail', isFinal: true } }
     : undefined;
 }
 
 /** Returns a function that brings the runs of a scenario up to a number. It returns `undefined` if it is interrupted. */
-function createSample(stated: Scenario, position: Position, options: EvidenceOptions) {
-  const { run, seeds, loadsOf } = options;
+function createSample(stated: Variant, options: EvidenceOptions) {
+  const { runner, seeds, loadsOf } = options;
   let sample: SizeEvaluator | undefined;
-  let scenario = stated;
+  let variant = stated;
   let done = 0;
   return async (runs: number): Promise<SizeEvaluator | undefined> => {
-    const collector = await run(scenario, seeds.slice(done), position, (timed) => {
-      scenario = timed;
-      sample ??= createSizeEvaluator(timed, { ...options, loads: loadsOf?.(timed) });
+    const collect = (timed: Variant) => {
+      variant = timed;
+      sample ??= createSizeEvaluator(timed.scenario, { ...options, loads: loadsOf?.(timed.scenario) });
       return { add: sample.add, wanted: runs - done };
-    });
+    };
+    const collector = await runVariant(variant, { seeds: seeds.slice(done), isPart: true, collect }, runner);
     done = runs;
     return collector && sample;
   };

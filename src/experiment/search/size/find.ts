@@ -1,5 +1,6 @@
 /** Connects the search for a crossing with the evidence for single values. All values use the same seeds. */
 
+import { formatCount } from '../../../analysis/format.js';
 import { isPending } from '../../../analysis/results/reason-kinds.js';
 import type { Probe } from '../../../analysis/stats/crossing/fit.js';
 import type { Range } from '../../../analysis/stats/crossing/range.js';
@@ -11,15 +12,21 @@ import {
 } from '../../../analysis/stats/crossing.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { requestsOf } from '../../../sim/pods/resources.js';
+import { withProgress } from '../../run/progress.js';
 import { ceilingOf } from '../../verdict/budget.js';
 import { ALLOWANCE } from '../../verdict/constants.js';
 import { costOf } from '../../verdict/trials.js';
+import type { Variant } from '../../verdict/variants.js';
 import { areOpposed } from './conflict.js';
 import type { EvidenceOptions } from './evidence.js';
 import { evidenceFor, isCostly, sampleWorkOf } from './evidence.js';
 import { type Describe, outcomeOf, type SizingOutcome, type TestedValue } from './outcome.js';
 
 export interface SizingOptions extends EvidenceOptions, Pick<Problem, 'range' | 'goal' | 'goalByDefault'> {
+  /** Starts the line of progress. */
+  readonly label: string;
+  /** Builds the scenario for a value, with the bounds as expectations. */
+  readonly variantAt: (number: number) => Variant;
   /** Returns true if the search should stop early. It is called only while no value has failed. */
   readonly isEndless?: ((tried: readonly TestedValue[]) => boolean) | undefined;
   /** Predicts the value at which the busiest resource saturates. */
@@ -35,12 +42,20 @@ export const PRECISION = 0.03;
 /** Even the largest system gets this many runs before a search settles for a wider interval. */
 const RUNS_MIN = 30;
 
-export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
-  const { range, goal, goalByDefault } = options;
-  const values = new Map<number, { readonly stages: ReturnType<typeof evidenceFor>; tested: TestedValue }>();
+type Values = Map<number, { readonly stages: ReturnType<typeof evidenceFor>; tested: TestedValue }>;
+
+export function findSize(options: SizingOptions): Promise<SizingOutcome> {
+  const values: Values = new Map();
+  const status = () => `${formatCount(values.size, 'value')} tested, `;
+  const runner = withProgress(options.runner, { label: options.label, runs: undefined }, status);
+  return testValues(values, { ...options, runner }).finally(runner.end);
+}
+
+async function testValues(values: Values, options: SizingOptions): Promise<SizingOutcome> {
+  const { range, goal, goalByDefault, variantAt } = options;
   const tried = () => Array.from(values.values(), ({ tested }) => tested);
   const fineness = Math.max(1, PRECISION / (range.precision || PRECISION));
-  const { budget = { left: Infinity } } = options;
+  const { budget = { left: Infinity } } = options.runner;
   const { left: work } = budget;
   const state = { isMisled: false, isCostly: false, runsToHold: 0, workLeft: work };
   let refuted = 0;
@@ -58,7 +73,7 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
     // One node in five is worth more runs than one in fifty.
     const worth = Math.max(fineness * fineness, range.whole ? 1 / (PRECISION * number) : 1);
     const stages =
-      values.get(number)?.stages ?? evidenceFor({ number, tried: values.size }, worth, options, state);
+      values.get(number)?.stages ?? evidenceFor(number, variantAt(number), worth, options, state);
     const { value } = await stages.next();
     return value ? { stages, tested: marked(value, options) } : undefined;
   };
@@ -160,11 +175,11 @@ function reported(
 }
 
 /** Marks a value whose nodes stay pending, if it requests more of the machines than the start of the range does. */
-function marked(value: TestedValue, { scenarioAt, range, goal }: SizingOptions): TestedValue {
+function marked(value: TestedValue, { variantAt, range, goal }: SizingOptions): TestedValue {
   if (goal === 'largest' || !value.evaluation.reasons.some(isPending)) return value;
   const requestedAt = (number: number) =>
-    scenarioAt(number)
-      .nodes.filter(({ lifecycle }) => lifecycle?.machines !== undefined)
+    variantAt(number)
+      .scenario.nodes.filter(({ lifecycle }) => lifecycle?.machines !== undefined)
       .flatMap((group) => [group.count, requestsOf(group).cpu ?? 0, requestsOf(group).memory ?? 0]);
   const least = requestedAt(range.from);
   return requestedAt(value.number).some((each, i) => each > least[i]!)

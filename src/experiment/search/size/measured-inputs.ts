@@ -6,13 +6,7 @@
 
 import type { SearchUncertainty } from '../../../analysis/results/uncertainty.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
-import {
-  isSameEnd,
-  movedBy,
-  type Shift,
-  strainsOfPass,
-  unfavourableEnd,
-} from '../../explain/uncertainty/ends.js';
+import { endOfPass, isSameEnd } from '../../explain/uncertainty/ends.js';
 import { measuredInputs } from '../../explain/uncertainty/inputs.js';
 import type { Runner } from '../../run/runs.js';
 import { axisNear } from './axis.js';
@@ -25,12 +19,6 @@ const REACH = 8;
 const STRIDE = 1.1;
 /** Maximum number of ends at which the search is repeated. */
 const ENDS_MAX = 3;
-
-export const movedFile = (shift: Shift, source: ScenarioFile): ScenarioFile => ({
-  ...source,
-  load: async (settings) => movedBy(shift, await source.load(settings)),
-  loadAgain: (settings) => movedBy(shift, source.loadAgain(settings)),
-});
 
 /** Returns no field if there is no answer or no measured input, or if the runs do not finish. */
 export async function searchAtEnd(
@@ -47,10 +35,10 @@ export async function searchAtEnd(
   const precision = Math.max(PRECISION, request.precision ?? 0);
   const reach = result.goal === 'smallest' ? REACH * number || to : number / REACH;
   const last = Math.min(to, Math.max(from, whole ? Math.round(reach) : Number(reach.toPrecision(3))));
-  const search = (shift: Shift, start: number) => {
+  const search = (source: ScenarioFile, start: number) => {
     const range = { ...axis.range, from: Math.min(start, last), to: Math.max(start, last) };
     const again = {
-      source: movedFile(shift, sizing.source),
+      source,
       axis: axisNear({ ...axis, range }, start, STRIDE),
       request: { ...request, goal: result.goal, precision },
     };
@@ -58,7 +46,7 @@ export async function searchAtEnd(
   };
   const endsAt = (start: number, { chosen: found }: Sized) =>
     found !== undefined && Math.abs(found.number - start) <= precision * start;
-  let worst = await search(end.shift, number);
+  let worst = await search(end.source, number);
   if (worst === undefined) return {};
   const holds = endsAt(number, worst);
   const verdict = worst.tried.find((each) => each.number === number)?.evaluation.verdict;
@@ -67,7 +55,7 @@ export async function searchAtEnd(
     const start: number = worst.chosen.number;
     const next = await endAt(worst.chosen, sizing, sized, runner);
     const worse: Sized | undefined =
-      next && !isSameEnd(end, next) ? await search(next.shift, start) : undefined;
+      next && !isSameEnd(end, next) ? await search(next.source, start) : undefined;
     if (!next || !worse || endsAt(start, worse)) break;
     [end, worst] = [next, worse];
   }
@@ -83,14 +71,12 @@ function endAt(
   { tried, result }: Sized,
   runner: Runner,
 ) {
-  const load = ({ number, times }: TestedValue) =>
-    source.loadAgain([...fixed, ...axis.settingsAt(number), ...times]);
-  const loaded = load(chosen);
-  let inputs = measuredInputs(loaded.scenario);
-  if (inputs.length === 0) return undefined;
+  const settingsOf = ({ number, times }: TestedValue) => [...fixed, ...axis.settingsAt(number), ...times];
+  const inputsOf = (value: TestedValue) => measuredInputs(source.loadAgain(settingsOf(value)).scenario);
+  const own = inputsOf(chosen);
+  if (own.length === 0) return undefined;
   // A measured value that the search itself varies is not uncertain.
-  const others = measuredInputs(load(tried.find((each) => each.number !== chosen.number) ?? chosen).scenario);
-  inputs = inputs.filter(({ id }) => others.some((each) => each.id === id));
-  const designs = [{ ...loaded, name: source.file }];
-  return unfavourableEnd({ designs, seeds: result.seeds, inputs, strainsOf: strainsOfPass }, runner);
+  const others = inputsOf(tried.find((each) => each.number !== chosen.number) ?? chosen);
+  const inputs = own.filter(({ id }) => others.some((each) => each.id === id));
+  return endOfPass(source, settingsOf(chosen), { seeds: result.seeds, inputs }, runner);
 }

@@ -3,7 +3,7 @@
 import { costUnit } from '../../../analysis/cost.js';
 import { formatCount } from '../../../analysis/format.js';
 import type { SizingResult } from '../../../analysis/results/sweep.js';
-import type { Goal, Range } from '../../../analysis/stats/crossing/range.js';
+import type { Goal } from '../../../analysis/stats/crossing/range.js';
 import { listed, quoted } from '../../../kernel/text.js';
 import { percentNotation } from '../../../language/quantity-format.js';
 import type { AnyModel } from '../../../model/model.js';
@@ -13,26 +13,23 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import type { Override } from '../../../scenario/settings.js';
 import { ifMistake, type ScenarioFile } from '../../../scenario/source.js';
 import { trafficOf } from '../../explain/traffic.js';
-import { theoryOf } from '../../predict/theory.js';
 import type { RunOptions } from '../../run/job.js';
-import { withTimes } from '../../run/other-times.js';
+import { withTimes, withVariedFaultsPinned } from '../../run/other-times.js';
 import type { Runner } from '../../run/runs.js';
 import { isSameData } from '../../run/same-data.js';
 import { flagsText } from '../../run/seeds.js';
-import { type Models, seedsOf } from '../../run/simulate.js';
+import type { Models } from '../../run/simulate.js';
 import { fingerprintOf } from '../../run/summary.js';
-import { SEEDS } from '../../verdict/constants.js';
-import { hasOpenTimes } from '../../verdict/times/horizon.js';
+import { hasOpenTimes, withPeriod } from '../../verdict/times/horizon.js';
 import { seedsText } from '../../verdict/until-ci.js';
-import { collectFinished } from '../../verdict/variants.js';
-import { withPeriod, withVariedFaultsPinned } from '../variant-verdict.js';
+import { collectFinished, runVariant } from '../../verdict/variants.js';
 import type { Axis } from './axis.js';
+import { evidenceOptionsOf } from './evidence.js';
 import { findSize, PRECISION, type SizingOptions } from './find.js';
 import { estimatedStart, saturationOf, saturationWhenResized } from './guide.js';
 import type { SizingOutcome, TestedValue } from './outcome.js';
 import { isLoad } from './slo.js';
 import { requireHardware } from './unstated-hardware.js';
-import { createValueRuns, type RunValue } from './value-runs.js';
 
 export interface SizingRequest {
   readonly vary?: string | undefined;
@@ -92,40 +89,40 @@ export async function runSizing(
   const { confidence, slo, surviving } = request;
   const precision = request.precision ?? precisionOf(axis);
   const base = await source.load(fixed);
-  const { name: scenario, question, seed } = base.scenario;
-  const seeds = seedsOf(request.seed ?? seed, Math.max(2, request.runs ?? SEEDS.max));
-
+  const { name: scenario, question } = base.scenario;
   const { parameter, describe } = axis;
   const nameOf = (number: number) => `${parameter.path}=${describe(number).text}`;
-  const { end, ...valueRuns } = createValueRuns(file, base, nameOf, runner, { isSearched: true });
+  const scenarioAt = (number: number) =>
+    withVariedFaultsPinned(source.loadAgain([...fixed, ...axis.settingsAt(number)]).scenario, [
+      parameter.path,
+    ]);
   const estimated = await saturationWhenResized(parameter, base.scenario, base.models).catch(
     ifMistake(undefined),
   );
   const options: SizingOptions = {
+    ...evidenceOptionsOf(request, base, runner),
+    label: file,
     isEndless,
-    hasStatedRuns: request.runs !== undefined,
     range: { ...axis.range, precision },
     goal: request.goal,
     isCostApart: !isLoad(parameter.path),
     goalByDefault: parameter.unit === '1/s' || PAYLOAD_PATH.test(parameter.path) ? 'largest' : 'smallest',
-    seeds,
-    confidence,
-    scenarioAt: (number) =>
-      withVariedFaultsPinned(source.loadAgain([...fixed, ...axis.settingsAt(number)]).scenario, [
-        parameter.path,
-      ]),
-    ...valueRuns,
+    variantAt: (number) => ({
+      ...base,
+      scenario: scenarioAt(number),
+      name: `${file}: ${nameOf(number)}`,
+      isSearched: true,
+    }),
     saturationOf: (value) => estimated ?? saturationOf(parameter, value.evaluation.trial.scenario, value),
-    loadsOf: (at) => theoryOf(at, base.models, []).loads,
     describe,
     onPass: ({ number, evaluation }) => isFollowUp || requireHardware(file, nameOf(number), evaluation),
   };
-  const [sized, same] = await searchFromEstimate(options, base.models).finally(end);
+  const [sized, same] = await searchFromEstimate(options, base.models);
   const { undecided, interrupted, tried, measured, chosen, notes, ...outcome } = sized;
   const after = `interrupted after ${formatCount(outcome.variants.length, 'value')}`;
   if (interrupted && !isFollowUp) runner.report(after);
   if (outcome.variants.length === 0) return undefined;
-  const { scenarioAt } = options;
+  const { seeds } = options;
   const cautions = [
     ...(same === undefined ? [] : adviceOnMinimum(scenarioAt(chosen!.number), scenarioAt(same), base.models)),
     ...(interrupted ? [`${after}, before the search finished`] : []),
@@ -175,9 +172,12 @@ export const sloFields = (slo: readonly string[], expected: readonly string[]) =
 /** Starts near the estimate, if there is one. Also returns a neighbour of the answer that gives identical runs. */
 async function searchFromEstimate(options: SizingOptions, models: Models) {
   const goal = options.goal ?? options.goalByDefault;
-  const near = await estimatedStart(options.range, goal, options.scenarioAt, models).catch(
-    ifMistake(undefined),
-  );
+  const near = await estimatedStart(
+    options.range,
+    goal,
+    (at) => options.variantAt(at).scenario,
+    models,
+  ).catch(ifMistake(undefined));
   const found = await findSize(near ? { ...options, goal, range: { ...options.range, near } } : options);
   return [found, await identicalNeighbour(found, options)] as const;
 }
@@ -235,21 +235,13 @@ function lossesIn({ nodes }: Scenario, downNodes: readonly string[]): ReadonlyMa
 
 // Detects when the varied parameter had no effect: the answer passes, but the neighbouring value gives identical runs.
 
-/** The part of the options of a sizing search that is needed to run one more value. */
-interface Search {
-  readonly range: Range;
-  readonly seeds: readonly string[];
-  readonly scenarioAt: (number: number) => Scenario;
-  readonly run: RunValue;
-}
-
 /**
  * Returns the answer's neighbour if both give identical runs, or all values the same metrics. The neighbour is the next whole number, or else
  * the nearest tested value. If a cheaper value does not pass, the parameter is known to have an effect.
  */
 async function identicalNeighbour(
   { chosen, nextCheaper, tried, goal }: SizingOutcome,
-  { range, scenarioAt, run, seeds }: Search,
+  { range, variantAt, runner, seeds }: SizingOptions,
 ): Promise<number | undefined> {
   if (chosen === undefined || nextCheaper !== null) return undefined;
   const distance = (number: number) => Math.abs(number - chosen.number);
@@ -262,22 +254,24 @@ async function identicalNeighbour(
   const own = chosen.evaluation.fingerprints;
   if (nearest?.number === number)
     return nearest.evaluation.fingerprints.every((each, i) => each === (own[i] ?? each)) ? number : undefined;
-  const stated = scenarioAt(number);
+  const variant = variantAt(number);
+  const { scenario: stated } = variant;
   const { warmUp, duration } = chosen.stated;
   const scenario =
     stated.duration === duration
       ? stated
       : withTimes(stated, { duration, ...(hasOpenTimes(stated) && { warmUp }), open: [] });
-  const value = { number, tried: tried.length };
   const { add, values } = collectFinished(({ summary }) => fingerprintOf(summary));
   const isSame = () => values.every((each, i) => each === own[i]);
-  await run(scenario, seeds.slice(0, own.length), value, () => ({
+  const collect = () => ({
     add,
     // Compare one run at a time, because the first run usually differs already.
     get wanted() {
       return values.length + Number(isSame());
     },
-  }));
+  });
+  const plan = { seeds: seeds.slice(0, own.length), isPart: true, collect };
+  await runVariant({ ...variant, scenario }, plan, runner);
   return values.length === own.length && isSame() ? number : undefined;
 }
 

@@ -16,8 +16,7 @@ import { type PrecisionTracker, trackPrecision } from '../../verdict/precision.j
 import { reasonsByCause } from '../../verdict/reasons.js';
 import type { Trial } from '../../verdict/trials.js';
 import type { Collector } from '../../verdict/variants.js';
-import type { Decision } from '../../verdict/verdict.js';
-import { withDecision } from '../variant-verdict.js';
+import { type Decision, withDecision } from '../../verdict/verdict.js';
 
 export interface PointOptions {
   readonly version: string;

@@ -9,18 +9,19 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import { trafficOf } from '../../explain/traffic.js';
 import { theoryOf } from '../../predict/theory.js';
 import type { Point } from '../../run/job.js';
+import { withProgress } from '../../run/progress.js';
 import type { Runner } from '../../run/runs.js';
 import { flagsText, runCommand, settingText } from '../../run/seeds.js';
-import { budgetOf, ceilingOf, withShare } from '../../verdict/budget.js';
+import { budgetOf, ceilingOf, seedsWithin, withShare } from '../../verdict/budget.js';
 import { GROWTH } from '../../verdict/constants.js';
 import { ROW_QUANTILES } from '../../verdict/statistics/statistics.js';
 import { withEqualPeriods } from '../../verdict/times/equal-periods.js';
-import { hasOpenTimes } from '../../verdict/times/horizon.js';
+import { hasOpenTimes, withPeriod } from '../../verdict/times/horizon.js';
 import { costOf } from '../../verdict/trials.js';
 import { precisionNote, seedsText } from '../../verdict/until-ci.js';
-import { runVariant, runVariants, withChosenTimes } from '../../verdict/variants.js';
+import { decideVariant, runVariant, runVariants, withChosenTimes } from '../../verdict/variants.js';
+import { hasSettled } from '../../verdict/verdict.js';
 import { describePoint, sweepResult } from '../sweep.js';
-import { decideVariant, hasSettled, withPeriod } from '../variant-verdict.js';
 import { POINTS_HELD } from './grid.js';
 import type { PlannedPoint, SweepPlan } from './plan.js';
 import { createPointRuns, type PointRuns } from './point.js';
@@ -43,7 +44,7 @@ export async function runSweep(
   store: PointStore,
   runner: Runner,
 ): Promise<SweepResult | undefined> {
-  const { file, parameters, size, followed } = plan;
+  const { file, parameters, size, followed, seeds, untilCi, addsRuns } = plan;
   const ofPilots = withShare(runner, 1);
   const timed = await commonTimes(plan, ofPilots);
   // Equal shares make the result of a point independent of the others, which `--resume` needs.
@@ -62,7 +63,10 @@ export async function runSweep(
         name: `${file}: ${describePoint(parameters, point.at)}`,
       });
     }
-    if (batch.length > 0) await runPoints(batch, plan, shareOf, store, runner);
+    const left = addsRuns ? undefined : (size - store.size) * seeds.length;
+    const line = { label: file, runs: left, atMost: untilCi !== undefined };
+    const study = withProgress(runner, line, () => `${store.size} of ${size} points, `);
+    await runPoints(batch, plan, shareOf, store, study).finally(study.end);
   }
   if (store.size < size)
     runner.report(
@@ -111,23 +115,20 @@ async function runPoints(
     });
   };
   const varied = swept.flatMap(({ path, values }) => (values.length > 1 ? path : []));
-  const left = addsRuns ? undefined : (size - store.size) * seeds.length;
-  const progress = runner.progress({ label: file, runs: left, atMost: untilCi !== undefined });
-  const before = () => `${store.size} of ${size} points, `;
-  const plan = { variants, seeds, collect, progress, before };
+  const plan = { variants, seeds, collect };
   for await (const { variant, collector, runs, isComplete } of runVariants(plan, runner)) {
     if (!isComplete) continue;
-    const decision = await decideVariant(
-      { ...variant, scenario: variant.stated },
-      collector.trial,
+    const { trial } = collector;
+    const sampleWork = workOf(variant.scenario);
+    const terms = {
       varied,
-      runner,
-      {
-        budget: shareOf(variant.scenario) - runs * costOf(collector.trial),
-        sampleWork: workOf(variant.scenario),
-      },
-    );
-    const shown = hasSettled(collector.trial, decision)
+      budget: shareOf(variant.scenario) - runs * costOf(trial),
+      ...(sampleWork === undefined
+        ? { hasFixedRuns: true }
+        : { sampleWork, stopping: { runsMax: seedsWithin(sampleWork, costOf(trial)) } }),
+    };
+    const decision = await decideVariant({ ...variant, scenario: variant.stated }, trial, terms, runner);
+    const shown = hasSettled(trial, decision)
       ? await runVariant(
           { ...variant, scenario: decision.shown.scenario },
           { seeds: addsRuns ? decision.seeds : seeds.slice(0, runs), collect, isPart: true },

@@ -3,6 +3,7 @@
  * measured period is read from its record.
  */
 
+import type { RunPeriod } from '../../../analysis/results/follow-up.js';
 import { roundUp } from '../../../analysis/stats/round-up.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../../kernel/time.js';
@@ -67,6 +68,16 @@ import {
 export const hasOpenTimes = ({ timing }: Scenario): boolean => timing?.open.includes('duration') === true;
 
 export const hasOpenWarmUp = ({ timing }: Scenario): boolean => timing?.open.includes('warmUp') === true;
+
+/** Gives a scenario that states no duration the period that was chosen for one of its variants. */
+export const withPeriod = (scenario: Scenario, period: RunPeriod | undefined): Scenario =>
+  hasOpenTimes(scenario) && period
+    ? withTimes(scenario, {
+        warmUp: Math.round(period.warmUp_s * SECOND),
+        duration: Math.round(period.duration_s * SECOND),
+        open: [],
+      })
+    : scenario;
 
 /** Returns the scenario with all its times fixed. */
 export function* chooseTimes(

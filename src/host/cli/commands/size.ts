@@ -97,7 +97,7 @@ async function present(
   const hasCurve = options.report && sized.chosen !== undefined && !interrupted;
   const values = hasCurve ? valuesAround(axis, sized) : [];
   // The curve may run beside the sensitivity, whose budget must not depend on its progress.
-  const curveOf = inAdvance(runner, () => curveAt(sizing, sized, values)(runner.budget.host));
+  const curveOf = inAdvance(runner, () => curveAt(sizing, sized, values)(runner.host));
   if (options.sensitivity || hasCurve) await output.write(current());
   if (options.sensitivity) {
     const { sensitivityOfSize } = await import('../../../experiment/search/sensitivity/size.js');
