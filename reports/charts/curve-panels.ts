@@ -4,20 +4,17 @@ import { costName, WHOLE_SYSTEM } from '../../src/analysis/cost.js';
 import { formatQuantile } from '../../src/analysis/format.js';
 import type { Spec } from '../../src/analysis/results/chart.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
-import type { Row } from '../../src/analysis/results/result.js';
 import type { CurvePoint } from '../../src/analysis/results/study.js';
 import type { Search } from '../../src/analysis/results/sweep.js';
 import { greatest, sumOf } from '../../src/kernel/collect.js';
-import { curvePanel, type SweptPanel } from './swept-panel.js';
+import { curvePanel, type Estimate, type SweptPanel, sweptRow } from './swept-panel.js';
 import { unitText } from './text.js';
 import { INK, LEVELS, OKABE_ITO, SERIES } from './theme.js';
 import type { Place } from './unmeasured.js';
 import { isUnbounded } from './unmeasured.js';
 
 /** What the panels of one chart share. */
-export type Shared = Pick<SweptPanel, 'xs' | 'xTitle' | 'xUnit' | 'markers' | 'legend' | 'isScattered'> & {
-  readonly x: Spec;
-};
+export type Shared = Pick<SweptPanel, 'xs' | 'x' | 'markers' | 'legend' | 'isScattered'>;
 
 export const HALF = { width: 272, height: 105 };
 const THIRD = { width: 160, height: 110 };
@@ -26,7 +23,7 @@ const RESOURCES_MAX = 3;
 interface Line {
   readonly name: string;
   readonly color: string;
-  readonly at: (point: CurvePoint) => Pick<Row, 'value' | 'ciLow' | 'ciHigh' | 'missing'> | undefined;
+  readonly at: (point: CurvePoint) => Estimate | undefined;
 }
 
 export const inRowsOf = (columns: number, panels: readonly Spec[]): Spec[] =>
@@ -45,18 +42,11 @@ export function curvePanels(result: Search & Pick<LimitResult, 'hasTimedFaults'>
   const { curve = [], parameter, costUnit, slo, deciding = slo } = result;
   if (curve.length === 0) return [];
   const panel = (heading: string, unit: string, lines: readonly Line[], more: Partial<SweptPanel> = {}) => {
-    const shown = (value: number | null = null) => (value !== null && unit === 'ratio' ? 100 * value : value);
     const rows = lines.flatMap(({ name, at }) =>
       curve.map((point) => {
-        const { value, ciLow, ciHigh } = at(point) ?? {};
+        const { value = null, ciLow, ciHigh } = at(point) ?? {};
         // A logarithmic scale has no place for an interval that reaches 0.
-        return {
-          series: name,
-          x: point.number,
-          value: shown(value),
-          low: shown(ciLow || value),
-          high: shown(ciHigh ?? value),
-        };
+        return sweptRow(name, point.number, { value, ciLow: ciLow || value, ciHigh: ciHigh ?? value, unit });
       }),
     );
     const names = lines.map(({ name }) => name);

@@ -104,8 +104,6 @@ function specOf(result: CacheResult, metric: Metric): Spec {
     log: false,
     height: 300,
     xs: sizes,
-    xTitle,
-    xUnit: null,
     x: { ...x, axis: { ...(x.axis as Spec), values: sizes, labelExpr: `${labels}[datum.value]` } },
   });
   const requests = formatCount(result.requests, 'request');

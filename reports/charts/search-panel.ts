@@ -13,7 +13,7 @@ import { group, metricsIn } from './marks.js';
 import { outlinedTextsAt, pixelOn } from './pixels.js';
 import { briefReason } from './step-text.js';
 import { parameterTitle } from './sweep-variants.js';
-import { curvePanel, type Plot } from './swept-panel.js';
+import { asDrawn, curvePanel, type Estimate, type Plot, type SweptRow, sweptRow } from './swept-panel.js';
 import { brief, briefValue, quantity, short, unitText } from './text.js';
 import { INK, LABEL_SIZE, OKABE_ITO, textWidth, WIDTH } from './theme.js';
 import { bandLabelBoxes } from './unmeasured.js';
@@ -34,7 +34,7 @@ type Measured = SizingStep | CurvePoint;
 /** A statistic that decides verdicts. */
 interface Criterion extends Pick<MetricResult, 'name' | 'unit' | 'bound' | 'better'> {
   readonly text: string;
-  readonly at: (point: Measured) => Pick<MetricResult, 'value' | 'ciLow' | 'ciHigh' | 'missing'> | undefined;
+  readonly at: (point: Measured) => Estimate | undefined;
 }
 
 /** `steps` are the tested values in ascending order, and `metric` is the name of the SLO's metric. */
@@ -62,14 +62,7 @@ export function searchPanels(
     ...(isOfLoad && load && load.stated <= xs.at(-1)! ? [{ x: load.stated, label: 'planned' }] : []),
     ...(answer ? [{ x: answer.number, label: isOfLoad ? 'limit' : 'answer' }] : []),
   ];
-  const shared = {
-    x: { ...x, axis: { ...(x.axis as Spec), grid: false } },
-    xs,
-    xTitle: null,
-    xUnit: parameter.unit,
-    legend: null,
-    markers,
-  };
+  const shared = { x: { ...x, axis: { ...(x.axis as Spec), grid: false } }, xs, legend: null, markers };
   // Beyond an overload, the value of a short run depends only on its length.
   const overload = (isOfLoad && steps.find(({ missing }) => missing === 'growing')?.number) || Infinity;
   const drawn = shown.filter((point) => isTested(point) || point.number < overload);
@@ -96,7 +89,7 @@ export function scatterPanel(
   const { variants: steps, parameter } = result;
   const xs = steps.map(({ number }) => number);
   const x = { ...metricsUpTo(highest(xs), parameterTitle(parameter)), field: 'x' };
-  const shared = { x, xs, xTitle: null, xUnit: null, legend: null, markers, isScattered: true };
+  const shared = { x, xs, legend: null, markers, isScattered: true };
   return criterionPanel(
     criteriaOf(result, steps, metric)[0]!,
     steps,
@@ -144,8 +137,8 @@ function rangeOf({ bound, better, unit, text }: Criterion, passing: readonly num
   return { low: unit === 'ratio' && bound < 1 ? 1 - SCALE_MAX * (1 - bound) : 0, high: Infinity };
 }
 
-function rowsOf(criterion: Criterion, points: readonly Measured[], by: number) {
-  const { name, at } = criterion;
+function rowsOf(criterion: Criterion, points: readonly Measured[]) {
+  const { name, unit, at } = criterion;
   const range = rangeOf(
     criterion,
     points.flatMap((each) => (isTested(each) && each.verdict === 'pass' ? (at(each)?.value ?? []) : [])),
@@ -157,23 +150,18 @@ function rowsOf(criterion: Criterion, points: readonly Measured[], by: number) {
       criterion.bound,
       ...points.flatMap((each) => at(each)?.value ?? []).filter((value) => value <= range.high),
     ]);
-  const place = (value: number) => by * Math.min(range.high, top || Infinity, Math.max(range.low, value));
+  const place = (value: number) => Math.min(range.high, top || Infinity, Math.max(range.low, value));
   return points.map((point) => {
     const { value = null, ciLow, ciHigh, missing } = at(point) ?? {};
-    const own = {
-      series: name,
-      x: point.number,
+    const isOnScale = value !== null && value >= range.low && value <= range.high;
+    const estimate = isOnScale
+      ? { value, ciLow: place(ciLow ?? value), ciHigh: place(ciHigh ?? value), unit }
+      : undefined;
+    return {
+      ...sweptRow(name, point.number, estimate),
       ...(isTested(point) && { verdict: VERDICTS[point.verdict].label }),
+      ...(!isOnScale && (missing ? { missing } : value !== null && { missing: 'off the scale' as const })),
     };
-    return value !== null && value >= range.low && value <= range.high
-      ? { ...own, value: by * value, low: place(ciLow ?? value), high: place(ciHigh ?? value) }
-      : {
-          ...own,
-          value: null,
-          low: null,
-          high: null,
-          ...(missing ? { missing } : value !== null && { missing: 'off the scale' as const }),
-        };
   });
 }
 
@@ -186,10 +174,8 @@ function criterionPanel(
 ): Spec {
   const { name, unit, better } = criterion;
   const { x, width, height } = shared;
-  // Ratios are drawn in percent.
-  const by = unit === 'ratio' ? 100 : 1;
-  const bound = by * criterion.bound;
-  const all = rowsOf(criterion, points, by);
+  const bound = asDrawn(criterion.bound, unit);
+  const all = rowsOf(criterion, points);
   const tested = all.filter(({ verdict }) => verdict !== undefined);
   const placed = tested.filter(
     ({ value, verdict }) =>
@@ -222,6 +208,7 @@ function criterionPanel(
     title: '',
     rows,
     places,
+    limits: [{ y: bound }],
     names: [name],
     colors: [INK.line],
     isUnlabelled: true,
@@ -231,7 +218,6 @@ function criterionPanel(
     ...group(unplaced, { ...verdicts, y: { value: -MARK } }, [{ mark: { type: 'point' } }]),
   ];
   const layer = [
-    ...group([{ y: bound }], { y: { ...y, field: 'y' } }, [{ mark: { type: 'rule', style: 'bound' } }]),
     { layer: curve.layer! },
     ...(marks.length > 0 ? [{ layer: marks }] : []),
     ...(result
@@ -282,7 +268,7 @@ const TEXT = 7;
 /** Labels the bound, the chosen value and the next cheaper one, where they cover no mark, interval or other label. */
 function labels(
   result: Search,
-  rows: readonly ({ readonly x: number } & Readonly<Record<'value' | 'low' | 'high', number | null>>)[],
+  rows: readonly SweptRow[],
   { x, y, width, height, markers = [] }: Plot & Shared,
   bound: number,
   reserved: readonly Box[],

@@ -1,7 +1,7 @@
 /** Draws a grid of small panels, for sweeps that have more curves than there are colours. */
 
 import type { Spec } from '../../src/analysis/results/chart.js';
-import { highest, metricsUpTo, sweptAxis, valueScale, withReadableTimes } from './axes.js';
+import { highest, metricsUpTo, valueScale, withReadableTimes } from './axes.js';
 import { curves, group, metricsIn } from './marks.js';
 import type { SweptPanel } from './swept-panel.js';
 import { shortNames } from './text.js';
@@ -17,7 +17,7 @@ const NAME_LENGTH = 23;
  * Quantitative Information", 1983.
  */
 export function smallMultiples(panel: SweptPanel): Spec {
-  const { rows, names, title, heading, xs, xTitle, xUnit, limits = [] } = panel;
+  const { rows, names, title, heading, xs, x, limits = [] } = panel;
   const metrics = [...metricsIn(rows), ...limits.map((limit) => limit.y)];
   const y = withReadableTimes(
     panel.log ? valueScale(metrics, title, true) : metricsUpTo(highest(metrics), title),
@@ -33,7 +33,7 @@ export function smallMultiples(panel: SweptPanel): Spec {
     const first = place % COLUMNS === 0;
     const last = place + COLUMNS >= drawn.length;
     const encoding = {
-      x: small(panel.x ?? sweptAxis(xs, xTitle, xUnit), last, {
+      x: small(x, last, {
         values,
         ...(!(first && last) && { title: null }),
       }),

@@ -5,6 +5,7 @@
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
+import { sweptAxis } from './axes.js';
 import { type BarCell, barMarks, barTable } from './bar-table.js';
 import { frame, notDrawn, type Remarks, sentences, stacked } from './frame.js';
 import { smallMultiples } from './small-multiples.js';
@@ -138,7 +139,6 @@ function curvePanels(view: SweepView, variants: readonly Variant[]): Spec[] {
     width: Math.min(...contents.map(({ names }) => curveWidth(names, legend))),
     log: isLogScale(view),
     xs: axis.values,
-    xUnit: axis.parameter.unit,
   };
   return contents.map((content, i) => {
     const isErrors = panels[i]![0] === errors;
@@ -147,7 +147,7 @@ function curvePanels(view: SweepView, variants: readonly Variant[]): Spec[] {
       ...shared,
       ...content,
       height: isErrors ? HEIGHT_MIN : Math.max(HEIGHT_MIN, Math.round(height)),
-      xTitle: isLast ? parameterTitle(axis.parameter) : null,
+      x: horizontalAxis(view, isLast),
       // One legend serves all panels, and the error rate has no room for labels.
       isUnlabelled: variants.length > 1 && (shared.width === WIDTH ? !isLast : isErrors),
     };
@@ -155,6 +155,9 @@ function curvePanels(view: SweepView, variants: readonly Variant[]): Spec[] {
     return variants.length > SERIES.length ? smallMultiples(panel) : curvePanel(panel);
   });
 }
+
+const horizontalAxis = ({ axis }: SweepView, hasTitle: boolean): Spec =>
+  sweptAxis(axis!.values, hasTitle ? parameterTitle(axis!.parameter) : null, axis!.parameter.unit);
 
 /** The curves of a panel, which are the variants of one metric, or the percentiles of the only variant. */
 function contentOf(view: SweepView, metrics: readonly Metric[], variants: readonly Variant[]) {
@@ -210,7 +213,7 @@ function facetGrid(view: SweepView, metrics: readonly Metric[], panel: SweptPane
       legend: null,
       height: facets.length > 3 ? 115 : 230,
       ...(i % columns > 0 && { title: '' }),
-      ...(i < facets.length - columns && { xTitle: null }),
+      ...(i < facets.length - columns && { x: horizontalAxis(view, false) }),
       ...(facets.length > 1 && {
         heading: name,
         width: Math.floor((WIDTH + AXIS_WIDTH) / columns) - AXIS_WIDTH,

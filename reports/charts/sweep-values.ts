@@ -8,7 +8,7 @@ import { whenText } from '../follow-up-text.js';
 import { tidy } from './axes.js';
 import type { BarCell } from './bar-table.js';
 import type { Variant } from './sweep-variants.js';
-import type { Limit, SweptRow } from './swept-panel.js';
+import { asDrawn, type Limit, type SweptRow, sweptRow } from './swept-panel.js';
 import { brief, counted, quantity, short } from './text.js';
 import { unmeasuredText } from './unmeasured.js';
 
@@ -98,27 +98,16 @@ export function cellOf(row: Row | undefined, expectations?: readonly Expectation
   };
 }
 
-const shown = ({ unit }: Row, value: number): number => (unit === 'ratio' ? 100 * value : value);
-
 /** The curve of a variant. Shares are converted to percent. */
 export const curveOf = ({ points, name }: Variant, rowAt: RowAt, series = name): SweptRow[] =>
-  points.map(({ x, point }) => {
-    const row = rowAt(point);
-    const [value = null, low = null, high = null, theory = null] = [
-      row?.value,
-      row?.ciLow,
-      row?.ciHigh,
-      row?.theory,
-    ].map((each) => (row?.value == null || each == null ? null : shown(row, each)));
-    return { series, x, value, low, high, theory };
-  });
+  points.map(({ x, point }) => sweptRow(series, x, rowAt(point)));
 
 /** The distinct bounds on a metric in a sweep, in the unit of {@link curveOf}. */
 export function limitsOf(points: readonly SweepPoint[], rowAt: RowAt): Limit[] {
   const all = points.flatMap((point) => {
     const row = rowAt(point);
     const found = boundOn(row, point.expectations);
-    return found === undefined ? [] : [{ y: shown(row!, found.bound), label: short(found.text, 48) }];
+    return found === undefined ? [] : [{ y: asDrawn(found.bound, row!.unit), label: short(found.text, 48) }];
   });
   return [...new Map(all.map((limit) => [limit.y, limit])).values()];
 }

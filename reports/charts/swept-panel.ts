@@ -1,18 +1,11 @@
 /**
- * Draws a panel of curves over a swept numeric parameter: simulated points with their intervals, dashed theoretical
- * curves, and bounds. Each curve is labelled at its end, unless the names are so long that they need a legend.
+ * The panel that draws a metric over a value, for sweeps and searches: simulated points with their intervals, dashed
+ * theoretical curves, and bounds. Each curve is labelled at its end, unless the names are so long that they need a legend.
  */
 
 import type { Spec } from '../../src/analysis/results/chart.js';
-import {
-  highest,
-  metricsUpTo,
-  spreadsWidely,
-  sweptAxis,
-  tidy,
-  valueScale,
-  withReadableTimes,
-} from './axes.js';
+import type { Row as ResultRow } from '../../src/analysis/results/result.js';
+import { highest, metricsUpTo, spreadsWidely, tidy, valueScale, withReadableTimes } from './axes.js';
 import { byName } from './frame.js';
 import { curves, dots, group, metricsIn, type Row } from './marks.js';
 import { dodged, outlinedTextsAt, pixelOn } from './pixels.js';
@@ -27,10 +20,27 @@ export type SweptRow = Row & {
   readonly hollow?: boolean;
 };
 
+export type Estimate = Pick<ResultRow, 'value' | 'ciLow' | 'ciHigh' | 'missing' | 'theory'>;
+
+/** Shares are drawn in percent. */
+export const asDrawn = (value: number, unit: string): number => (unit === 'ratio' ? 100 * value : value);
+
+/** The point of a curve at `x`. Without a value, it is a gap. */
+export function sweptRow(
+  series: string,
+  x: number,
+  estimate?: Estimate & { readonly unit: string },
+): SweptRow {
+  const drawn = (each?: number | null) =>
+    estimate?.value == null || each == null ? null : asDrawn(each, estimate.unit);
+  const { value, ciLow, ciHigh, theory } = estimate ?? {};
+  return { series, x, value: drawn(value), low: drawn(ciLow), high: drawn(ciHigh), theory: drawn(theory) };
+}
+
 /** A bound on the metric of a panel. */
 export interface Limit extends Spec {
   readonly y: number;
-  readonly label: string;
+  readonly label?: string;
 }
 
 export interface SweptPanel {
@@ -56,10 +66,8 @@ export interface SweptPanel {
   readonly isScattered?: boolean;
   /** The swept values of all panels, in ascending order. */
   readonly xs: readonly number[];
-  readonly xTitle: string | null;
-  readonly xUnit: string | null;
-  /** Replaces the axis that is computed from `xs`. */
-  readonly x?: Spec;
+  /** The axis of these values. */
+  readonly x: Spec;
   /** Replaces the axis that is computed from `rows`. */
   readonly y?: Spec;
   /** Values of the parameter that get a vertical line. */
@@ -89,8 +97,17 @@ export const curveWidth = (names: readonly string[], legend: string | null): num
   WIDTH - labelRoom(names, legend);
 
 export function curvePanel(panel: SweptPanel): Spec {
-  const { rows, names, legend, xs, heading, height, limits = [], width = curveWidth(names, legend) } = panel;
-  const x = panel.x ?? sweptAxis(xs, panel.xTitle, panel.xUnit);
+  const {
+    rows,
+    names,
+    legend,
+    xs,
+    x,
+    heading,
+    height,
+    limits = [],
+    width = curveWidth(names, legend),
+  } = panel;
   const y = panel.y ?? withReadableTimes(verticalAxis(panel));
   const isLabelled = !panel.hasLegend && labelRoom(names, legend) > 0;
   const byNames = (range: readonly string[] | undefined) => ({
@@ -145,12 +162,13 @@ export interface Plot {
 }
 
 /** Draws bounds as dashed lines. Each label goes at the end of the line that is further from the data. */
-export function limitLines(
+function limitLines(
   limits: readonly Limit[],
   rows: readonly { readonly x: number; readonly value: number | null }[],
   { x, y, width, height }: Plot,
 ): Spec[] {
-  const labels = limits.map(({ y: bound, label }) => {
+  const labels = limits.flatMap(({ y: bound, label }) => {
+    if (label === undefined) return [];
     const level = pixelOn(y, bound, height);
     const length = textWidth(label, LABEL_SIZE);
     const clearance = (left: number) =>
