@@ -1,7 +1,7 @@
 import { builtinFamilies } from '../../dist/models/index.js';
 import { chartNames } from '../../dist/reports/charts/index.js';
-import { quantityPattern } from '../../dist/src/language/field.js';
 import { scenarioJsonSchema } from '../../dist/src/scenario/published-schema.js';
+import { quantityPattern } from '../../dist/src/scenario/setting-schema.js';
 import { anchorOf, code, plain, table } from './markdown.mjs';
 
 export const schema = scenarioJsonSchema(builtinFamilies, { charts: chartNames(builtinFamilies) });

@@ -16,7 +16,7 @@ import type { Runner } from '../../../experiment/run/runs.js';
 import { runOne } from '../../../experiment/run-one.js';
 import { quoted } from '../../../kernel/text.js';
 import type { Models } from '../../../scenario/source.js';
-import { ABANDONED, interruptible, readyToInterrupt } from '../../executors/interruptible.js';
+import { ABANDONED, interruptible, readyToInterrupt } from '../../executors/interrupts.js';
 import { modelPathFrom } from '../../files/model-files.js';
 import type { Contents } from '../../files/write/folder.js';
 import type { Place } from '../result-folders.js';
