@@ -111,6 +111,14 @@ export type Settings = Readonly<Record<string, Setting>>;
 /** Declares settings, and keeps the exact types from which those of their values follow. */
 export const settings = <const S extends Settings>(declared: S): S => declared;
 
+/** Returns the declarations of a plugin's keyword `owner`. Throws if they are malformed, because JavaScript is not type-checked. */
+export function checkedSettings(owner: string, declared: Settings): Settings {
+  if (typeof declared === 'object' && Object.values(declared).every((each) => each?.kind)) return declared;
+  throw new TypeError(
+    `${owner}: expected settings with a kind, as in { size: { kind: 'count', default: 1 } }`,
+  );
+}
+
 interface ValueByKind {
   readonly counts: readonly number[];
   readonly flag: boolean;

@@ -2,7 +2,7 @@
 import { invariant } from '../../kernel/invariant.js';
 import { andThen, readArguments } from '../arguments.js';
 import { fail, ok, show } from '../expression.js';
-import { isInRange, type Setting, type Settings } from '../setting.js';
+import { checkedSettings, isInRange, type Setting } from '../setting.js';
 import type { Law } from './law.js';
 import type { DistributionKeyword } from './types.js';
 
@@ -24,7 +24,7 @@ interface Plain<D extends { readonly kind: string }> {
 /** Defines a distribution whose arguments are all numbers. */
 export function plainKeyword<D extends { readonly kind: string }>(plain: Plain<D>): DistributionKeyword<D> {
   const { name, example, named, expected, law } = plain;
-  const specs: Settings = plain.arguments;
+  const specs = checkedSettings(name, plain.arguments);
   const keys = Object.keys(specs);
   const make = (values: Numbers) => ({ kind: name, ...values }) as unknown as D;
   const given = (distribution: D) => {

@@ -5,7 +5,7 @@ import type { Stream } from '../../kernel/random.js';
 import type { Values } from '../../language/read-settings.js';
 import type { Selector } from '../../language/selectors/selector.js';
 import { selector } from '../../language/selectors/setting.js';
-import type { Settings } from '../../language/setting.js';
+import { checkedSettings, type Settings } from '../../language/setting.js';
 import type { FaultEffect } from '../../model/extensions.js';
 import type { Node } from '../world/node.js';
 import { resolve } from '../world/selector.js';
@@ -46,7 +46,7 @@ interface Own<A extends OnNodes> extends Omit<FaultKeyword<A>, Shared> {
 
 export const hitsNodes = <A extends OnNodes>(own: Own<A>): FaultKeyword<A> => ({
   ...own,
-  fields: { [own.name]: selector(own.hits), ...own.fields },
+  fields: { [own.name]: selector(own.hits), ...checkedSettings(own.name, own.fields ?? {}) },
   read(values) {
     const nodes = values[own.name] as Selector | undefined;
     if (nodes === undefined) return undefined;

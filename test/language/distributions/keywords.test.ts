@@ -75,3 +75,12 @@ test('a custom distribution is parsed, printed and sampled like the built-in one
   expect(() => read('rising(6ms)')).toThrow('a distribution: constant');
   expect(() => read('risin(6ms)', [triangle])).toThrow('rising');
 });
+
+test.each([{ high: { is: 'amount' } }, () => ({})])(
+  'arguments without a kind are refused (%#)',
+  (declared) => {
+    expect(() => plainKeyword({ name: 'rising', arguments: declared })).toThrow(
+      'rising: expected settings with a kind',
+    );
+  },
+);
