@@ -38,10 +38,10 @@ export function sweptRow(
 }
 
 /** A bound on the metric of a panel. */
-export interface Limit extends Spec {
+export type Limit = Spec & {
   readonly y: number;
   readonly label?: string;
-}
+};
 
 export interface SweptPanel {
   readonly rows: readonly SweptRow[];
