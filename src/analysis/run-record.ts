@@ -102,8 +102,8 @@ export interface RunRecord extends Observed {
   readonly keyTallies?: ReadonlyMap<string, KeyTally>;
   /** What the families' preparations report about the initial state of each node group. */
   readonly prepared?: ReadonlyMap<string, unknown>;
-  /** The same run from its first fault until the recovery, if bounds apply to that period. */
-  readonly duringOutage?: RunRecord;
+  /** The same run in each outage, if bounds are read there. */
+  readonly duringOutages?: readonly RunRecord[];
 }
 
 /** The requests from one group to another that failed in the same way, of those sent before the end of the measured period. */

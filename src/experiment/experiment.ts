@@ -225,12 +225,12 @@ function createShownRun(scenario: Scenario, models: Models, options: ExperimentO
         return simulateOrContinue(scenario, models, {
           ...common,
           seed,
-          watchesDisturbances: true,
+          readsOutages: true,
           isShown: false,
         }).record;
       const at = firstFaultAt(scenario.faults);
       const trace = at !== undefined && { trace: aroundFault(at) };
-      const again = follow(seed, { watchesDisturbances: true, ...trace }, simulateOrContinue);
+      const again = follow(seed, { readsOutages: true, ...trace }, simulateOrContinue);
       repeated = { again, shown: undefined };
       return again.record;
     },

@@ -20,7 +20,7 @@ import { disturbanceOf } from './run/disturbance.js';
 import { impactOf, restoredAt } from './run/impact.js';
 import type { FinishedRun, PilotRun, Point, RunOptions } from './run/job.js';
 import { simulateOrContinue } from './run/open-runs.js';
-import { outageOf } from './run/outage.js';
+import { outagesOf } from './run/outage.js';
 import type { PlannedScenario } from './run/run-plan.js';
 import { simulateAndFollow, systemOf, withSpans } from './run/span-tracing.js';
 import { type RunSummary, summarise } from './run/summary.js';
@@ -65,7 +65,7 @@ export function runOne(
   follow?: 'system',
 ): FinishedRun {
   invariant(!needsPilots(scenario), 'the warm-up is known before a measured run');
-  const settings = { ...options, seed, watchesDisturbances: true, isShown: false };
+  const settings = { ...options, seed, readsOutages: true, isShown: false };
   const inputs = [
     scenario,
     models,
@@ -104,8 +104,10 @@ export function evaluateRecord(
     seed: record.seed,
     summary: {
       ...withEpisodes(withImpact(summary, scenario, record), scenario, models, record, options),
-      ...(record.duringOutage && {
-        duringOutage: summarise(outageOf(scenario)!, record.duringOutage, linearizableObject),
+      ...(record.duringOutages && {
+        duringOutages: record.duringOutages.map((each, i) =>
+          summarise(outagesOf(scenario)[i]!.scenario, each, linearizableObject),
+        ),
       }),
     },
     ...shown,

@@ -111,14 +111,12 @@ export const dilution = record(
   'Present if a bound does not fail over the whole run, but is clearly violated during a fault or a burst.',
   {
     expectation: text('The form of the bound that checks every time window.'),
-    value: numberOrNull(
-      'The worst window in those periods that nine runs of ten meet, or null if too many operations failed.',
-    ),
-    observed: text('The worst window of a typical run.'),
-    from_s: number('Start of that window.'),
-    to_s: number('End of that window.'),
-    faults: texts('The faults during or shortly before that window.'),
-    isBurst: flag('Whether the load has a burst during or shortly before that window.'),
+    value: numberOrNull('The value in the worst outage, or null if too many operations failed.'),
+    observed: text('That value as text.'),
+    from_s: number('Start of that outage.'),
+    to_s: number('End of that outage.'),
+    faults: texts('The faults of that outage.'),
+    isBurst: flag('Whether the load has a burst in that outage.'),
   },
 );
 

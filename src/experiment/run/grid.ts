@@ -12,8 +12,8 @@ import type { Instant } from '../../kernel/time.js';
 import { slidingWindows } from '../../scenario/expectations/series-value.js';
 import { DURATION_MAX, startsOf } from '../../scenario/timing.js';
 import type { SampledPeriod } from '../../sim/world/observer.js';
-import { burstsOf } from './disturbed-bounds.js';
 import { isLarge } from './load.js';
+import { burstsOf, outagePeriods } from './outage-periods.js';
 import { type EarlierRun, earlierRun, type PlannedScenario } from './run-plan.js';
 import { meteredPeriod } from './simulate/costs.js';
 import { WAIT_MAX } from './simulate/run-to-end.js';
@@ -60,7 +60,7 @@ export function requiredCuts(scenario: PlannedScenario): Instant[] {
   const { expect, observe, clients, nodes, plan } = scenario;
   return [
     measuredPeriod(scenario),
-    plan?.outage ?? [],
+    plan?.outage ? outagePeriods(scenario) : [],
     nodes.flatMap(({ name, price }) => (price ? meteredPeriod(name, scenario) : [])),
     [...expect, ...observe].flatMap((each) =>
       each.kind === 'series' && each.window ? slidingWindows(each.window, scenario) : [],

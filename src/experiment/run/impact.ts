@@ -12,8 +12,8 @@ import { boundedBy, isLowerBetter } from '../../scenario/expectations/bounded.js
 import { holds } from '../../scenario/expectations/holds.js';
 import { type Expectation, isMetric } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { canBeDiluted } from './disturbed-bounds.js';
 import { gridOf } from './grid.js';
+import { canBeDiluted } from './outage.js';
 
 export interface Impact {
   /** For each client group, the operations that were due during the fault. The p99 is that of the successes, in ns. */

@@ -1,4 +1,7 @@
-/** The time from the first fault until the recovery. Without a stated duration, bounds without a window apply to it. */
+/**
+ * Quiet time dilutes an outage, so a bound on the whole run would pass if only the run were long enough. Each run is therefore
+ * read again in each outage. If Foretell has chosen the duration, these readings decide such bounds. Otherwise they give a warning.
+ */
 
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { cellAt } from '../../analysis/record/grid.js';
@@ -8,10 +11,14 @@ import type { RunRecord } from '../../analysis/run-record.js';
 import { isDraining, transientOf } from '../../analysis/stats/drift.js';
 import { cached } from '../../kernel/cached.js';
 import type { Instant } from '../../kernel/time.js';
+import { limitsImprovement } from '../../scenario/expectations/bounded.js';
+import type { Expectation } from '../../scenario/expectations/index.js';
 import { isMetric } from '../../scenario/expectations/index.js';
-import { canBeDiluted } from './disturbed-bounds.js';
+import { withoutBound } from '../../scenario/expectations/keyword.js';
+import type { Windowed } from '../../scenario/expectations/windowed.js';
 import { gridOf } from './grid.js';
 import { notContinued } from './other-times.js';
+import { type OutagePeriod, outagePeriods } from './outage-periods.js';
 import { type PlannedScenario, withPlan } from './run-plan.js';
 import { changesOf, disturbedFrom } from './stated-changes.js';
 
@@ -19,23 +26,49 @@ interface Evaluated {
   readonly evaluations: readonly Evaluation[];
 }
 
-/** The scenario that measures only the outage, with the bounds that apply to it. It is `undefined` if there are none. */
-export const outageOf = cached((scenario: PlannedScenario): PlannedScenario | undefined => {
-  const outage = scenario.plan?.outage;
-  const expect = scenario.expect.filter((each) => isMetric(each) && canBeDiluted(each));
-  if (outage === undefined || expect.length === 0) return undefined;
+export interface Outage extends OutagePeriod {
+  /** The scenario that measures only this period, with the bounds that apply to it. */
+  readonly scenario: PlannedScenario;
+}
+
+export function canBeDiluted(bound: Windowed['inner']): boolean {
+  if (bound.metric.kind === 'max' || limitsImprovement(bound)) return false;
+  if (bound.kind === 'bound') return bound.during === 'always';
+  return bound.unit !== 'duration' || bound.comparison.startsWith('<');
+}
+
+/** Whether the outages decide their bounds. */
+export const hasDecidingOutages = ({ plan }: PlannedScenario): boolean => plan?.outage !== undefined;
+
+/** The outages in which a bound is to be read. A metric that has a bound on every window needs no warning. */
+export const outagesOf = cached((scenario: PlannedScenario): readonly Outage[] => {
+  const hasWindows = ({ text }: Expectation) =>
+    [...scenario.expect, ...scenario.observe].some(
+      (other) => other.kind === 'in every' && withoutBound(other.inner.text) === withoutBound(text),
+    );
+  const expect = scenario.expect.filter(
+    (each) => isMetric(each) && canBeDiluted(each) && (hasDecidingOutages(scenario) || !hasWindows(each)),
+  );
+  if (expect.length === 0) return [];
   const whole = notContinued(withPlan(scenario, { outage: undefined, stopsIfHopeless: undefined }));
-  return { ...whole, expect, observe: [], report: [], warmUp: outage.from, duration: outage.to };
+  return outagePeriods(scenario).map((period) => ({
+    ...period,
+    scenario: { ...whole, expect, observe: [], report: [], warmUp: period.from, duration: period.to },
+  }));
 });
 
-/** The evaluations of a run that count: those of the outage, unless the whole run already violates a bound. */
+/** The evaluations of a run that count: those of the first outage that violates a bound, unless the whole run already does. */
 export const evaluationsOf = (
   scenario: PlannedScenario,
-  { evaluations, duringOutage }: Evaluated & { readonly duringOutage?: Evaluated },
+  { evaluations, duringOutages = [] }: Evaluated & { readonly duringOutages?: readonly Evaluated[] },
 ): readonly Evaluation[] =>
   evaluations.map((whole, i) => {
-    const own = duringOutage?.evaluations[outageOf(scenario)!.expect.indexOf(scenario.expect[i]!)];
-    return own?.checked && whole.verdict !== 'fail' ? own : whole;
+    if (whole.verdict === 'fail' || !hasDecidingOutages(scenario)) return whole;
+    const index = outagesOf(scenario)[0]?.scenario.expect.indexOf(scenario.expect[i]!) ?? -1;
+    const own = duringOutages
+      .flatMap((each) => each.evaluations[index] ?? [])
+      .filter(({ checked }) => checked);
+    return own.find(({ verdict }) => verdict === 'fail') ?? own[0] ?? whole;
   });
 
 /**

@@ -44,11 +44,10 @@ import { StoredValues } from '../../sim/world/stored-values.js';
 import { createTrace, type Trace } from '../../sim/world/trace.js';
 import { trafficObserver } from '../../sim/world/wire/traffic.js';
 import type { World } from '../../sim/world/world.js';
-import { disturbedBounds } from './disturbed-bounds.js';
 import { bordersOf, faultEvents, gridOf } from './grid.js';
 import type { Nodes } from './node-names.js';
 import { asSimulated } from './other-times.js';
-import { outageOf } from './outage.js';
+import { outagesOf } from './outage.js';
 import { earlierRun, type PlannedScenario } from './run-plan.js';
 import { seedAt } from './seeds.js';
 import { buildWorld } from './simulate/build-world.js';
@@ -94,8 +93,8 @@ export interface SimulateOptions {
   readonly isShown?: boolean;
   /** Records the whole run as one window, and derives no metrics. This is faster, for a caller that reads none. */
   readonly hasOneWindow?: boolean;
-  /** Also measures the bounds during faults and bursts; see `disturbed-bounds.ts`. */
-  readonly watchesDisturbances?: boolean;
+  /** Also reads the run in each outage; see `outage.ts`. */
+  readonly readsOutages?: boolean;
   /** Freezes messages and disk records, to detect models that share state. */
   readonly freeze?: boolean;
   /** Records a trace of this window. */
@@ -184,7 +183,7 @@ export class Run {
     const isCompiled = this.engine.name === 'compiled';
     this.world = buildWorld(scenario, models, options, { trace, borders, needs, preparation, isCompiled });
     this.parts = assemble(this.world, () => this.current, models, options);
-    if (!options.hasOneWindow) this.parts.subjects.plan(windowedIn(stated, options), stated);
+    if (!options.hasOneWindow) this.parts.subjects.plan(windowedIn(stated), stated);
     this.driver = createRunDriver(
       () => this.current,
       this.world,
@@ -215,7 +214,7 @@ export class Run {
       (!stopsIfHopeless || kernel.now <= resumedAt(stated, options.seed)) &&
       past(recorder.borders) === past(this.bordersOf(stated)) &&
       this.parts.faults.canExtend(faults) &&
-      this.parts.subjects.canPlan(windowedIn(stated, options), stated)
+      this.parts.subjects.canPlan(windowedIn(stated), stated)
     );
   }
 
@@ -240,7 +239,7 @@ export class Run {
     if (hasBegun) {
       world.spans?.resume(options.sampled);
       world.recorder.replan(this.bordersOf(stated));
-      parts.subjects.plan(windowedIn(stated, options), stated);
+      parts.subjects.plan(windowedIn(stated), stated);
       parts.faults.extend(scenario.faults);
     }
     [this.current, this.shown] = [scenario, undefined];
@@ -265,11 +264,13 @@ export class Run {
     if (this.oneWindow)
       return { record: this.recordOf(stated, this.oneWindow, []), trace, nodes: world.nodes };
     const grid = gridOf(stated, undefined, options.seed);
-    const outage = world.stopped === undefined ? outageOf(stated) : undefined;
+    const outages =
+      world.stopped === undefined && (options.readsOutages || stated.plan?.outage) ? outagesOf(stated) : [];
     const recordOf: Run['recordOf'] = (...query) =>
       world.recorder.provisionally(() => this.recordOf(...query));
-    const whole = recordOf(stated, grid, windowedIn(stated, options));
-    const record = outage ? { ...whole, duringOutage: recordOf(outage, narrowed(grid, outage), []) } : whole;
+    const whole = recordOf(stated, grid, windowedIn(stated));
+    const duringOutages = outages.map(({ scenario }) => recordOf(scenario, narrowed(grid, scenario), []));
+    const record = outages.length > 0 ? { ...whole, duringOutages } : whole;
     if (options.isShown !== false) this.shown = record;
     return { record, trace, nodes: world.nodes };
   }
@@ -346,10 +347,8 @@ export class Run {
   }
 }
 
-function windowedIn(scenario: PlannedScenario, { watchesDisturbances }: SimulateOptions): Windowed[] {
-  const implied = watchesDisturbances ? disturbedBounds(scenario) : [];
-  return [...scenario.expect, ...scenario.observe, ...implied].filter((each) => each?.kind === 'in every');
-}
+const windowedIn = ({ expect, observe }: Scenario): Windowed[] =>
+  [...expect, ...observe].filter((each) => each.kind === 'in every');
 
 /** The start of the last fault that outlasts the run. */
 const lastingFaultAt = ({ faults, duration }: Scenario): Instant =>

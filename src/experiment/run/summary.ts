@@ -17,7 +17,6 @@ import { UsageError } from '../../kernel/thrown.js';
 import type { Instant } from '../../kernel/time.js';
 import { type Expectation, evaluate } from '../../scenario/expectations/index.js';
 import { datasetsIn } from '../../scenario/family.js';
-import { disturbedBounds } from './disturbed-bounds.js';
 import type { Episodes } from './episodes.js';
 import type { Impact } from './impact.js';
 import { endOfPlans } from './model-plans.js';
@@ -57,8 +56,8 @@ export interface RunSummary
   readonly recoveredAt?: Instant;
   /** When the bounds that the faults have violated hold again; see `restoredAt`. */
   readonly restoredAt?: Instant | undefined;
-  /** The same run, measured only from the first fault until the recovery. */
-  readonly duringOutage?: RunSummary;
+  /** The same run, measured only in each outage. */
+  readonly duringOutages?: readonly RunSummary[];
   readonly impact?: Impact;
   readonly episodes?: Episodes;
   /** What each entry of the scenario's `unstated` did. */
@@ -69,8 +68,6 @@ export interface RunSummary
   readonly evaluations: readonly Evaluation[];
   /** Evaluations of the `observe` expectations, in the scenario's order. */
   readonly informational: readonly Evaluation[];
-  /** For each expectation, its worst window during a fault or burst, if that was measured. */
-  readonly disturbed: readonly (Evaluation | undefined)[];
 }
 
 /** A text that is equal for two runs if they have the same digest, number of events, costs and results. */
@@ -138,12 +135,6 @@ export function summarise(
     collected,
     evaluations,
     informational,
-    disturbed:
-      record.slices === undefined
-        ? []
-        : disturbedBounds(scenario).map((each) =>
-            each && record.slices!.has(each.text) ? all([each])[0] : undefined,
-          ),
   };
 }
 

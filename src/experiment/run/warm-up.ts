@@ -55,7 +55,7 @@ export function pilot(
     ...options,
     seed,
     isShown: false,
-    watchesDisturbances: true,
+    readsOutages: true,
     // Operations are counted from the start.
     mayGoOn: () => warmUpBy.kind !== 'operations',
   } as const;

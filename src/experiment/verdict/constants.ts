@@ -118,13 +118,8 @@ export const RUN_OPERATIONS_MIN = 1000;
 /** The least operations or customers for an interval from one run. With fewer, most time windows would be empty. */
 export const OBSERVATIONS_MIN = 200;
 
-/** When quiet time has diluted a bound on the whole run. */
-export const DILUTION = {
-  /** The worst of several windows is somewhat worse than the whole run by chance, so it must miss the bound by this share. */
-  excessMin: 0.2,
-  /** The share of the runs in which the violation must be significant. A fault may hit a vital node in only some runs. */
-  runsShareMin: 0.2,
-} as const;
+/** A bound that holds over a stated duration gets a warning if an outage misses it by this share. */
+export const DILUTION_MIN = 0.2;
 
 export const ERROR_BUDGET = {
   /** The share of the periods that must meet the target, because their mean hides a bad one. */

@@ -16,29 +16,27 @@ import { SECOND } from '../../kernel/time.js';
 import { boundedBy, isBounded, isStatistical } from '../../scenario/expectations/bounded.js';
 import { holds } from '../../scenario/expectations/holds.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
-import { UNITS } from '../../scenario/expectations/units.js';
-import type { Windowed } from '../../scenario/expectations/windowed.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isPermanent } from '../../sim/faults/index.js';
 import type { StatedQueue } from '../predict/stated-queue.js';
-import { disturbedBounds } from '../run/disturbed-bounds.js';
 import type { Collector, FinishedRun, LostRun } from '../run/job.js';
 import { schedulesAfter } from '../run/milestones.js';
-import { outageOf } from '../run/outage.js';
+import { hasDecidingOutages, outagesOf } from '../run/outage.js';
 import type { PlannedScenario } from '../run/run-plan.js';
 import type { RunSummary } from '../run/summary.js';
 import { findWorstRun } from './bounds/checks.js';
 import { findOverPeriod } from './bounds/error-budget.js';
-import { type Finding, findingOf, type SeedEvaluation, type Standard, scaleOf } from './bounds/finding.js';
+import { type Finding, findingOf, type SeedEvaluation, type Standard } from './bounds/finding.js';
 import { findingAtGuard } from './bounds/guards.js';
 import { poolObserved } from './bounds/informational.js';
 import { withOutageTime } from './bounds/outage-time.js';
-import { findPerRun, typicalRun, valueOverRuns } from './bounds/per-run.js';
+import { dilutionIn, worstOutage } from './bounds/outages.js';
+import { findPerRun } from './bounds/per-run.js';
 import { type Exceedance, exceedanceOf, findMaximum, findMeasured, findPooled } from './bounds/pooled.js';
 import { expectationResultOf } from './bounds/result.js';
 import { overWholePeriods } from './bounds/schedules.js';
 import { ceilingOf, seedsWithin, shareOfFloor, workOf } from './budget.js';
-import { DILUTION, FLOOR, RUN_OVERHEAD, SEEDS } from './constants.js';
+import { FLOOR, RUN_OVERHEAD, SEEDS } from './constants.js';
 import { choicesIn, doubtAbout, growsWith } from './hazards/index.js';
 import { goodputOf, totalOf } from './statistics/goodput.js';
 import { createShares, isSteady } from './statistics/shares.js';
@@ -68,7 +66,7 @@ export interface EvaluatorOptions {
 /** What is kept of a run. */
 export type KeptRun = Omit<
   RunSummary,
-  'metrics' | 'collected' | 'counters' | 'deployments' | 'stocks' | 'duringOutage'
+  'metrics' | 'collected' | 'counters' | 'deployments' | 'stocks' | 'duringOutages'
 >;
 
 export interface Evaluator extends Collector {
@@ -94,7 +92,7 @@ export function createEvaluator(scenario: PlannedScenario, options: EvaluatorOpt
   const faults = scenario.faults.filter((fault) => !isPermanent(fault));
   const steadiness =
     options.steadiness ?? trackSteadiness({ ...scenario, faults }, options.loads ?? new Map());
-  const evidence = withOutage(createEvidence(scenario, steadiness), scenario);
+  const evidence = withOutages(createEvidence(scenario, steadiness), scenario);
   const { runs, merged } = evidence;
   const lost: LostRun[] = [];
   let checked = 0;
@@ -133,8 +131,7 @@ export function createEvaluator(scenario: PlannedScenario, options: EvaluatorOpt
     expectations: () =>
       expect.map((expectation, i) => {
         const result = resultOf(expectation, bySeedOf(runs, 'evaluations', i));
-        const watched = result.verdict !== 'fail' && disturbedBounds(scenario)[i];
-        const dilution = watched && dilutionOf(watched, bySeedOf(runs, 'disturbed', i));
+        const dilution = result.verdict !== 'fail' && evidence.dilutionOf(expectation);
         return dilution ? { ...result, dilution } : result;
       }),
     informational: () =>
@@ -149,7 +146,7 @@ export function createEvaluator(scenario: PlannedScenario, options: EvaluatorOpt
 /** The runs' evaluations of the expectation with this index. */
 export const bySeedOf = (
   runs: readonly KeptRun[],
-  list: 'evaluations' | 'informational' | 'disturbed',
+  list: 'evaluations' | 'informational',
   index: number,
 ): SeedEvaluation[] =>
   runs.flatMap((run) => {
@@ -163,34 +160,38 @@ interface Evidence extends Pick<Evaluator, 'runs' | 'merged' | 'steadiness'> {
   find(expectation: Expectation, bySeed: readonly SeedEvaluation[], early?: Standard): Finding;
 }
 
-/** Checks the bounds without a window from the first fault until the recovery, unless only the whole run violates them. */
-function withOutage(whole: Evidence, scenario: Scenario): Evidence {
-  const outage = outageOf(scenario);
-  if (outage === undefined) return whole;
-  const during = createEvidence(outage, trackSteadiness(outage, new Map()));
-  const period = {
-    from_s: outage.warmUp / SECOND,
-    to_s: outage.duration / SECOND,
-    isRecovered: outage.duration < scenario.duration,
-  };
+/** Reads the bounds without a window in each outage too. The worst outage decides, unless only the whole run violates a bound. */
+function withOutages(whole: Evidence, scenario: PlannedScenario) {
+  const outages = outagesOf(scenario).map((outage) => ({
+    outage,
+    during: createEvidence(outage.scenario, trackSteadiness(outage.scenario, new Map())),
+  }));
+  const worstOf = (expectation: Expectation, early?: Standard) =>
+    worstOutage(
+      expectation,
+      outages.map(({ outage, during }) => {
+        const bySeed = bySeedOf(during.runs, 'evaluations', outage.scenario.expect.indexOf(expectation));
+        return { outage, found: during.find(expectation, bySeed, early) };
+      }),
+    );
   return {
     ...whole,
-    add(run) {
+    add(run: RunSummary): void {
       whole.add(run);
-      if (run.duringOutage) during.add(run.duringOutage);
+      for (const [i, each] of run.duringOutages?.entries() ?? []) outages[i]?.during.add(each);
     },
-    find(expectation, bySeed, early) {
+    find(expectation: Expectation, bySeed: readonly SeedEvaluation[], early?: Standard): Finding {
       const overall = whole.find(expectation, bySeed, early);
-      const own = during.find(
-        expectation,
-        bySeedOf(during.runs, 'evaluations', outage.expect.indexOf(expectation)),
-        early,
-      );
-      const isPartial = whole.runs.some(({ isAtGuard }) => isAtGuard) && own.verdict !== 'fail';
-      return own.checked === 0 || isPartial || (overall.verdict === 'fail' && own.verdict !== 'fail')
-        ? overall
-        : { ...own, period };
+      const worst = hasDecidingOutages(scenario) ? worstOf(expectation, early) : undefined;
+      if (worst === undefined) return overall;
+      const { found, outage } = worst;
+      const isPartial = whole.runs.some(({ isAtGuard }) => isAtGuard);
+      if (found.verdict !== 'fail' && (isPartial || overall.verdict === 'fail')) return overall;
+      const isRecovered = outage.to < scenario.duration;
+      return { ...found, period: { from_s: outage.from / SECOND, to_s: outage.to / SECOND, isRecovered } };
     },
+    dilutionOf: (expectation: Expectation): Dilution | undefined =>
+      hasDecidingOutages(scenario) ? undefined : dilutionIn(expectation, worstOf(expectation)),
   };
 }
 
@@ -275,7 +276,7 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker): Evid
     merged,
     steadiness,
     add(run: RunSummary) {
-      const { metrics, collected, counters, deployments, stocks, duringOutage, ...kept } = run;
+      const { metrics, collected, counters, deployments, stocks, duringOutages, ...kept } = run;
 
       invariant(
         kept.evaluations.length === scenario.expect.length,
@@ -387,33 +388,4 @@ function runsWanted(
   // A single run has only one pilot run, so `--runs 1` would not reproduce it.
   const least = scenario.warmUpBy.kind === 'time' ? 1 : 2;
   return Math.max(least, seedsWanted(findings, standard, counts, deciding === undefined));
-}
-
-/** @param bySeed the runs' evaluations of `watched`, which is the `in every` form of the bound */
-function dilutionOf(watched: Windowed, bySeed: readonly SeedEvaluation[]): Dilution | undefined {
-  const metric = boundedBy(watched)!;
-  const measured = bySeed.filter(({ evaluation }) => evaluation.worst !== undefined);
-  const value = valueOverRuns(
-    metric,
-    measured.map(({ evaluation }) => evaluation),
-  );
-  const failed = measured.filter(({ evaluation }) => evaluation.verdict === 'fail');
-  if (value === undefined || failed.length < DILUTION.runsShareMin * bySeed.length) return undefined;
-  if (holds(metric, value) || Math.abs(value - metric.bound) < DILUTION.excessMin * scaleOf(metric))
-    return undefined;
-  const {
-    seed,
-    evaluation: { observed, worst: window },
-  } = typicalRun(metric, measured)!;
-  const { from, to } = window!;
-  const overlapping = watched.periods!.filter((each) => each.from < to && from < each.to);
-  return {
-    expectation: watched.text,
-    value: value === Infinity ? null : value / UNITS[metric.unit].scale,
-    observed: bySeed.length > 1 ? `${observed} (seed ${seed})` : observed,
-    from_s: from / SECOND,
-    to_s: to / SECOND,
-    faults: [...new Set(overlapping.flatMap(({ fault }) => fault ?? []))],
-    isBurst: overlapping.some(({ fault }) => fault === undefined),
-  };
 }

@@ -31,7 +31,7 @@ import {
 import type { MeasureRecord } from '../../analysis/run-record.js';
 import type { Interval } from '../../analysis/stats/interval.js';
 import { greatest } from '../../kernel/collect.js';
-import { type Instant, SECOND } from '../../kernel/time.js';
+import { SECOND } from '../../kernel/time.js';
 import { END_TO_END } from '../../model/end-to-end.js';
 import { isOfWholeGroup, isSampled } from '../../sim/world/part-measures.js';
 import { SUCCEEDED_MIN } from './bound.js';
@@ -210,21 +210,16 @@ function restsOnOverdue(expectation: Measured, metrics: Sample): boolean {
 /**
  * For a bound on every window or every key, which has passed. One of these may consist of overdue work alone, so the bound
  * stays open however little of that work there is.
- *
- * @param periods the times to which the bound is restricted
  */
 export function unlessOverdue(
   passed: Evaluation,
   inner: Measured,
   measures: readonly MeasureRecord[],
-  periods: readonly { readonly from: Instant; readonly to: Instant }[] = [{ from: 0, to: Infinity }],
 ): Evaluation {
   const { overdue } = metricsIn(inner, measures);
   if (overdue === undefined || holds(inner, Infinity)) return passed;
-  const { ages, at } = overdue;
-  const count = ages.filter((age) =>
-    periods.some(({ from, to }) => from <= at - age && at - age < to),
-  ).length;
+  const { at } = overdue;
+  const count = overdue.ages.length;
   return count === 0
     ? passed
     : {

@@ -8,7 +8,7 @@
 import { formatDuration, trimZeros } from '../../analysis/format.js';
 import { WINDOWS_MAX } from '../../analysis/record/slices.js';
 import type { WindowStatistic } from '../../analysis/stats/sliding-windows.js';
-import type { Duration, Instant } from '../../kernel/time.js';
+import type { Duration } from '../../kernel/time.js';
 import { andThen, quantityOf } from '../../language/arguments.js';
 import { cursorOver, describe, fail, ok, readExpression, type Token } from '../../language/expression.js';
 import type { Read } from '../../language/problem.js';
@@ -25,15 +25,6 @@ export interface Windowed {
   /** The bound that each window must meet. */
   readonly inner: Bound | Measured;
   readonly window: Duration;
-  /** If set, only the windows that overlap one of these periods are checked. */
-  readonly periods?: readonly DisturbedPeriod[];
-}
-
-/** The time of a fault or, without `fault`, of a burst of load. */
-export interface DisturbedPeriod {
-  readonly from: Instant;
-  readonly to: Instant;
-  readonly fault?: string;
 }
 
 export const WINDOW_EXAMPLE = 'p99(app) < 300ms in every 10s';

@@ -99,9 +99,7 @@ function evaluate(expectation: Windowed, { record, scenario }: Evidence): Evalua
   const parts = { value, worst: found };
   if (!worst.isViolated) {
     const passed = evaluation('pass', observed, checked, parts);
-    return inner.kind === 'measured'
-      ? unlessOverdue(passed, inner, record.measures, expectation.periods)
-      : passed;
+    return inner.kind === 'measured' ? unlessOverdue(passed, inner, record.measures) : passed;
   }
   if (worst.isSignificant)
     return evaluation('fail', observed, checked, { ...parts, reason: `observed ${observed}` });
@@ -111,12 +109,11 @@ function evaluate(expectation: Windowed, { record, scenario }: Evidence): Evalua
 
 /** Throughput is defined for a period of time, so its windows must lie within the time to which the bound applies. */
 function applies(
-  { inner, periods }: Windowed,
+  { inner }: Windowed,
   { from, to }: Window,
   { record, scenario }: Pick<Evidence, 'record' | 'scenario'>,
 ): boolean {
   if (record.isAtGuard && to > record.endedAt) return false;
-  if (periods?.every((each) => each.to <= from || to <= each.from)) return false;
   if (inner.kind !== 'bound' || inner.metric.kind !== 'throughput' || inner.station !== undefined)
     return true;
   const group = scenario.clients.find(({ name }) => name === inner.of)!;

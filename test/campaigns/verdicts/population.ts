@@ -25,7 +25,7 @@ export const withOnlyBound = ({ scenario, runs }: Population, index: number): Po
   scenario: { ...scenario, expect: [scenario.expect[index]!] },
   runs: runs.map((run) => ({
     ...run,
-    summary: { ...run.summary, evaluations: [run.summary.evaluations[index]!], disturbed: [] },
+    summary: { ...run.summary, evaluations: [run.summary.evaluations[index]!] },
   })),
 });
 

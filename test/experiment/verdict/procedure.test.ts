@@ -97,7 +97,6 @@ function recordOf(
     measures: [],
     violations: [],
     informational: [],
-    disturbed: [],
   };
 }
 

@@ -153,6 +153,20 @@ describe('a file without a duration', () => {
     expect(decided(parsed(SERVICE, { ...outage, duration: '60s' })).verdict).toBe('pass');
   });
 
+  test('does not let the quiet time between two faults dilute them', () => {
+    const pauses = (length: string) => ({
+      faults: `[{ at: 10s, for: ${length}, pause: api }, { at: 100s, for: ${length}, pause: api }]`,
+      'clients.users.timeout': '200s',
+      [ARRIVALS]: 'poisson(20/s)',
+      expect: '["p90(users) < 100ms"]',
+    });
+    const { verdict, expectations } = decided(parsed(SERVICE, pauses('2s')));
+    const { from_s, to_s } = expectations[0]!.metric!.period!;
+    expect(verdict).toBe('fail');
+    expect(to_s - from_s).toBeLessThan(10);
+    expect(decided(parsed(SERVICE, pauses('10ms'))).verdict).toBe('pass');
+  });
+
   test('waits for a late failover', () => {
     const { scenario } = timesOf({
       'nodes.api': '{ model: database, count: 2, params: { failoverAfter: 5min } }',

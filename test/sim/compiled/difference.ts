@@ -69,8 +69,8 @@ export function differenceAfterReadings(scenarios: readonly Scenario[], seed: st
 }
 
 /** The digest comes last, because it says least. */
-function comparable({ engine, rules, duringOutage, digest, ...record }: RunRecord): object {
-  return { ...record, duringOutage: duringOutage && comparable(duringOutage), digest };
+function comparable({ engine, rules, duringOutages, digest, ...record }: RunRecord): object {
+  return { ...record, duringOutages: duringOutages?.map(comparable), digest };
 }
 
 function differenceOf(a: unknown, b: unknown, path: string): string | undefined {

@@ -37,7 +37,7 @@ const OPTIONS: Accepted = {
     'isShown',
     'mayGoOn',
     'hasOneWindow',
-    'watchesDisturbances',
+    'readsOutages',
     'trace',
     'spans',
     'sampled',

@@ -1,8 +1,3 @@
-/**
- * Gives the subjects of bounds a finer resolution in the record: time slices for `in every`, and keys for `worst-key`.
- *
- * Work counts in the slice in which it arrived, whenever and however it ends. Only throughput counts completions.
- */
 import { utilisationOf } from '../../../analysis/metrics/resource.js';
 import { imbalanceOf, isImbalanced, isUnevenlyLoaded } from '../../../analysis/metrics/station.js';
 import { measuredPeriod, type Period } from '../../../analysis/record/grid.js';
@@ -24,7 +19,6 @@ import { statisticOf } from '../../../scenario/expectations/windowed.js';
 import { isBadFor } from '../../../scenario/expectations/worst-key.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { World } from '../../../sim/world/world.js';
-import { recordedPeriod } from '../disturbed-bounds.js';
 
 /** The slices of one bound. */
 interface Sliced {
@@ -158,7 +152,7 @@ export class BoundedSubjects {
 }
 
 function planOf(bound: Windowed, scenario: Scenario) {
-  const period = recordedPeriod(bound, scenario);
+  const period = measuredPeriod(scenario);
   const resolution = resolutionOf(bound.window, period.to - period.from);
   const origin = Math.round(period.from % (bound.window / resolution.perWindow));
   return {

@@ -2,7 +2,6 @@
 import { formatCount } from '../../../analysis/format.js';
 import { finishedQuantile, type Sample, sizeOf, sorted } from '../../../analysis/metrics/sample.js';
 import type { ExpectationReason } from '../../../analysis/results/expectation-reason.js';
-import type { UnpushedRecord } from '../../../analysis/run-record.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import type { Duration } from '../../../kernel/time.js';
 import { END_TO_END } from '../../../model/end-to-end.js';
@@ -25,7 +24,7 @@ export function unpushedFor(
   const bound = withoutWindow(expectation);
   if (bound.kind !== 'measured' || holds(bound, Infinity)) return undefined;
   if (bound.measure !== DELIVERY && bound.measure !== MISSED) return undefined;
-  const losses = runs.flatMap((run) => lossesOf(expectation, bound, run));
+  const losses = runs.flatMap((run) => lossesOf(bound, run));
   if (losses.length === 0) return undefined;
   const measures = runs.flatMap((run) => run.measures);
   const receivers = Math.ceil(sumOf(losses, (each) => each.receivers));
@@ -43,16 +42,13 @@ export function unpushedFor(
 }
 
 /** The messages that count against the bound, by stage. Each is taken to have as many receivers as the average push. */
-function lossesOf(expectation: Expectation, bound: Measured, { measures, unpushed = [] }: Run) {
+function lossesOf(bound: Measured, { measures, unpushed = [] }: Run) {
   const own = unpushed.filter(({ sessions }) => sessions === bound.group);
   if (own.length === 0) return [];
   const deliveries = metricsIn({ ...bound, measure: DELIVERY }, measures);
   const ageMax = bound.measure === DELIVERY ? bound.bound : STALLED_FACTOR * slowOf(deliveries);
-  const periods = expectation.kind === 'in every' ? expectation.periods : undefined;
-  const counts = ({ since, age }: UnpushedRecord['messages'][number]) =>
-    age > ageMax && (periods?.some(({ from, to }) => from <= since && since < to) ?? true);
   return own.flatMap(({ stage, weight, messages }) => {
-    const { length } = messages.filter(counts);
+    const { length } = messages.filter(({ age }) => age > ageMax);
     return length === 0 ? [] : { stage, messages: length, receivers: length * weight * sizeOf(deliveries) };
   });
 }

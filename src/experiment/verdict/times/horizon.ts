@@ -26,7 +26,7 @@ import { bordersOf } from '../../run/grid.js';
 import { rateOf } from '../../run/load.js';
 import { slowestWorkOf } from '../../run/milestones.js';
 import { withoutRecurring, withTimes } from '../../run/other-times.js';
-import { outageOf } from '../../run/outage.js';
+import { outagesOf } from '../../run/outage.js';
 import { earlierRun, type PlannedScenario, withPlan } from '../../run/run-plan.js';
 import { cycleOf } from '../../run/schedules.js';
 import {
@@ -344,5 +344,5 @@ function withOutage(
   const end = Math.max(Math.min(recoveredAt, restoredAt), ...ends);
   const to = Math.min(duration, bordersOf(piloted, scenario.seed).find((at) => at >= end) ?? duration);
   const limited = withPlan(scenario, { outage: { from, to: to > from ? to : duration } });
-  return from < duration && outageOf(limited) ? limited : scenario;
+  return from < duration && outagesOf(limited).length > 0 ? limited : scenario;
 }
