@@ -53,6 +53,8 @@ function textOf(
       return `${assumption}, without health checks: ${requests} went to a node that was down`;
     case 'held memory':
       return `${assumption}: requests used this memory while they waited for a thread, up to ${number} at a node`;
+    case 'started':
+      return `${assumption}: ${number} ${number === '1' ? 'node' : 'nodes'} started in this time per run`;
     case 'event':
       return `${assumption}: ${event} (${number} per run)`;
     case 'free':

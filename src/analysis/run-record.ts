@@ -146,6 +146,8 @@ export interface DeploymentRecord {
   readonly meanUp: number;
   /** The number of instances that were created during the run. */
   readonly created: number;
+  /** The number of starts and restarts during the run. */
+  readonly starts: number;
   /** Whether the group has one version, and no node was added or removed. */
   readonly keepsNodes: boolean;
   /** Whether any of the sizes changed after the warm-up. */

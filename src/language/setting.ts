@@ -99,6 +99,8 @@ export interface Setting {
   readonly appliesWhen?: ParamConditions<Settings> | readonly ParamConditions<Settings>[];
   /** The other values that are worth trying when an expectation fails. */
   readonly changes?: readonly Change[];
+  /** For a key of a node group: how a run shows that its default acted. The result then lists it under `Assumed`. */
+  readonly evidence?: 'traffic' | 'waiting memory' | 'starts';
   /** What a remedy calls it, as in `the disk sync time of db`. The default is its path. */
   readonly noun?: string;
   /** The values that the compiled tier supports: all, or those that pass a test. By default, only the default compiles. */

@@ -10,6 +10,7 @@ export const EFFECTS = [
   'used hardware',
   'sent',
   'received',
+  'started',
   'event',
   'free',
   'load',

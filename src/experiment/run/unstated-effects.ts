@@ -30,6 +30,8 @@ export function effectsOf({ group, watch }: Unstated, record: RunRecord, metrics
       return { load: 1 };
     case 'waiting memory':
       return { 'held memory': record.pods?.find((of) => of.group === group)?.memory?.waiting ?? 0 };
+    case 'starts':
+      return { started: record.deployments?.find((of) => of.group === group)?.starts ?? 0 };
     case 'traffic':
       return (isRecorded(record, TRAFFIC) && resultOf(record, TRAFFIC).get(group)) || {};
     case 'balancer':

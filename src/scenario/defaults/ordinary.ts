@@ -7,14 +7,13 @@ import { consumerParamsOf } from '../../model/extensions.js';
 import { type ClientGroup, isListener } from '../../sim/workload/client-group.js';
 import { groupsCalledBy } from '../called-groups.js';
 import { isStatistical } from '../expectations/bounded.js';
-import { unstatedMemory } from '../pods/defaults.js';
 import type { Scenario } from '../scenario.js';
 import { nodeIn } from '../settings.js';
-import { sizesIn } from '../sizes.js';
 import type { Models } from '../source.js';
 import { withUnstated } from './apply.js';
 import { type ModelOf, unstatedBalancers } from './balance.js';
 import { type NeedOfKeys, unstatedKeys } from './keys.js';
+import { unstatedNodeKeys } from './node-keys.js';
 import { type Describe, offeredBy } from './operations.js';
 import { unstatedParams } from './params.js';
 import { unstatedTimeouts } from './timeouts.js';
@@ -46,8 +45,7 @@ export function withOrdinaryDefaults(
     ...keys.unstated,
     ...clients.flatMap((each) => unstatedLoad(each, scenario, (name) => groups.get(name), isStated)),
     ...nodes.flatMap((each) => unstatedParams(each, scenario, models, isStated)),
-    ...nodes.flatMap((each) => unstatedMemory(each, modelOf)),
-    ...unstatedBandwidths(scenario, models, isStated),
+    ...unstatedNodeKeys(scenario, models, isStated),
   ];
   return {
     scenario: withUnstated(scenario, unstated),
@@ -96,21 +94,6 @@ function unstatedLoad(
   return isMixed
     ? [{ section: 'clients', group: name, path: ['operations'], text, watch: { kind: 'load' } }]
     : [];
-}
-
-/** Unlimited bandwidth can decide an answer only if the file states sizes. */
-function unstatedBandwidths(scenario: Scenario, models: Models, isStated: IsStated): readonly Unstated[] {
-  const sizes = [...(sizesIn(scenario, models)?.values() ?? [])];
-  if (!sizes.some((each) => each.requestSize ?? each.responseSize)) return [];
-  return scenario.nodes
-    .filter(({ name }) => !isStated('nodes', name, 'bandwidth'))
-    .map(({ name: group }) => ({
-      section: 'nodes',
-      group,
-      path: ['bandwidth'],
-      text: 'unlimited',
-      watch: { kind: 'traffic' },
-    }));
 }
 
 const askForKeys = ({ clients, result, instead }: NeedOfKeys, root: Node): PathProblem => ({

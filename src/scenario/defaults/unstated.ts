@@ -39,6 +39,8 @@ export type Watch =
   | { readonly kind: 'waiting memory' }
   /** The nodes transfer data without a limit on their bandwidth. */
   | { readonly kind: 'traffic' }
+  /** Nodes are started or restarted. */
+  | { readonly kind: 'starts' }
   /** The model records this counter or condition, or an observer reports it. */
   | { readonly kind: 'event'; readonly name: string }
   /** The value describes the load, so it acts in every run. */

@@ -103,14 +103,18 @@ export const NODE = settings({
   placement: PLACEMENT_OF_NODES,
   params: compiling('Parameters of the model.', { type: 'object' }),
   ...POD,
-  bandwidth: ruled(
-    'The bandwidth of the network card (NIC) of each node, such as 1Gbps, or { in: 10Gbps, out: 1Gbps }. All transfers in one direction share it fairly. The default is unlimited.',
-    (schemaOf) => ({
-      ...schemaOf({ kind: 'mapping', keys: BANDWIDTH }),
-      title: 'a bandwidth, or a mapping with in and out',
-      type: ['string', 'number', 'object'],
-    }),
-  ),
+  bandwidth: {
+    ...ruled(
+      'The bandwidth of the network card (NIC) of each node, such as 1Gbps, or { in: 10Gbps, out: 1Gbps }. All transfers in one direction share it fairly. The default is unlimited.',
+      (schemaOf) => ({
+        ...schemaOf({ kind: 'mapping', keys: BANDWIDTH }),
+        title: 'a bandwidth, or a mapping with in and out',
+        type: ['string', 'number', 'object'],
+      }),
+    ),
+    implied: 'unlimited',
+    evidence: 'traffic',
+  },
   requestSize: sizes(
     'The size of the requests that the group receives, and of the values that it stores. The default is the size of the request for which the call is made. A single size skips reads, unless one list of steps serves all operations.',
   ),

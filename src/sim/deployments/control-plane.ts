@@ -88,9 +88,7 @@ export class Control implements ControlPlane, DeploymentPort {
   }
 
   records(grid: Grid): readonly DeploymentRecord[] {
-    return Array.from(this.deployments.values(), (each) =>
-      each.sizes.record(grid, each.created, each.keepsNodes()),
-    );
+    return Array.from(this.deployments.values(), (each) => each.sizes.record(grid, each, each.keepsNodes()));
   }
 
   misfits(duration: Instant): readonly Misfit[] {

@@ -56,6 +56,8 @@ export class GroupDeployment implements Deployment, GroupChanges {
   readonly sizes: SizeRecorder;
   /** The number of instances that were created during the run. */
   created = 0;
+  /** The number of starts and restarts during the run. */
+  starts = 0;
   private readonly pods = new Map<NodeId, Pod>();
   private readonly delays: Readonly<Record<'provision' | 'start' | 'ready', () => Duration>>;
   private readonly world: World;
@@ -335,8 +337,13 @@ export class GroupDeployment implements Deployment, GroupChanges {
     this.later(pod, this.delays.provision(), () => {
       pod.startedAt = pod.changedAt = this.world.kernel.now;
       this.enter(pod, 'starting');
-      this.later(pod, this.delays.start(), () => this.boot(pod));
+      this.later(pod, this.startTime(), () => this.boot(pod));
     });
+  }
+
+  private startTime(): Duration {
+    this.starts++;
+    return this.delays.start();
   }
 
   private boot(pod: Pod): void {
@@ -367,7 +374,7 @@ export class GroupDeployment implements Deployment, GroupChanges {
   restart(node: Node, backOff: Duration): void {
     const pod = this.pods.get(node.id)!;
     if (pod.phase === 'terminating') return;
-    this.later(pod, backOff + this.delays.start(), () => node.mode === 'down' && start(this.world, node));
+    this.later(pod, backOff + this.startTime(), () => node.mode === 'down' && start(this.world, node));
   }
 
   private awaitReadiness(pod: Pod): void {

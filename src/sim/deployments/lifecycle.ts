@@ -26,9 +26,12 @@ export const LIFECYCLE = settings({
     doc: 'The group of machines on which the nodes run. A new node is pending until a machine has room for its requests.',
   },
   provision: delay('The time until a new node begins to start, for example to pull its image.'),
-  start: delay(
-    'The time that a node takes for its startup, or to restart after it ran out of memory or crashed by a defect. For a function, this is the cold start.',
-  ),
+  start: {
+    ...delay(
+      'The time that a node takes for its startup, or to restart after it ran out of memory or crashed by a defect. For a function, this is the cold start.',
+    ),
+    evidence: 'starts',
+  },
   ready: delay('The time from the start or restart of a node until it passes its readiness check.'),
   warmUp: {
     kind: 'duration',

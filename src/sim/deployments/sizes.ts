@@ -71,7 +71,11 @@ export class SizeRecorder {
   }
 
   /** Call it once in each reading. */
-  record(grid: Grid, created: number, keepsNodes: boolean): DeploymentRecord {
+  record(
+    grid: Grid,
+    { created, starts }: Pick<DeploymentRecord, 'created' | 'starts'>,
+    keepsNodes: boolean,
+  ): DeploymentRecord {
     this.writeUntilNow();
     const period = measuredPeriod(grid);
     const { readyMin, readyMax, peak, changedAt, ...measured } = this.track.total(period);
@@ -86,6 +90,7 @@ export class SizeRecorder {
       readyMax,
       peak,
       created,
+      starts,
       keepsNodes,
       hasChanged: changedAt > period.from,
       meanUp: time > 0 ? measured.up / time : this.sizes.up,

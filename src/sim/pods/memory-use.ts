@@ -87,6 +87,7 @@ export const MEMORY_USE = settings({
       'The memory for each request, record or scheduled job that waits for one of the `threads`, in place of `perRequest`. With 0, only running work uses memory, so a concurrency limit or semaphore bounds it. The default is `perRequest`.',
     ),
     optional: true,
+    evidence: 'waiting memory',
   },
   perEntry: {
     ...memory(
