@@ -97,8 +97,8 @@ export interface Setting {
 
   /** Conditions on the keys beside it, or alternatives of them. If none holds, a value other than the default is an error. */
   readonly appliesWhen?: ParamConditions<Settings> | readonly ParamConditions<Settings>[];
-  /** The other values that are worth trying when an expectation fails. */
-  readonly changes?: readonly Change[];
+  /** The other values that are worth trying when an expectation fails. For a key of a policy, they may depend on the calls. */
+  readonly changes?: readonly Change[] | ((context: never) => readonly Change[]);
   /** What a remedy calls it, as in `the disk sync time of db`. The default is its path. */
   readonly noun?: string;
   /** The values that the compiled tier supports: all, or those that pass a test. By default, only the default compiles. */
@@ -172,6 +172,9 @@ export type DataOf<S extends Settings, Other extends keyof S = never> = Omit<
 
 export const isRequired = (setting: Setting): boolean =>
   setting.default === undefined && setting.optional === undefined && setting.kind !== 'mapping';
+
+export const changesOf = ({ changes = [] }: Setting, context?: object): readonly Change[] =>
+  typeof changes === 'function' ? changes(context as never) : changes;
 
 /** Whether a rule reads the value. */
 export const isRuled = ({ kind, parse }: Setting): boolean => kind === 'custom' && parse === undefined;

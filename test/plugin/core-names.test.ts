@@ -20,7 +20,7 @@ const OTHER_MEANINGS: Readonly<Record<string, string>> = {
   'src/sim/calls/balance.ts': 'the balancing algorithm in-order',
   'src/sim/compiled/route.ts': 'the balancing algorithm in-order',
   'src/experiment/predict/estimate/spread.ts': 'the balancing algorithm in-order',
-  'src/experiment/explain/interventions/core-changes.ts': 'the balancing algorithm in-order',
+  'src/sim/calls/policy.ts': 'the balancing algorithm in-order',
   'src/experiment/explain/interventions/remedies.ts': 'the moves of a search',
   'src/scenario/read/unsent.ts': 'the operation publish',
   'src/sim/steps/push.ts': 'the operation publish',

@@ -1,12 +1,17 @@
 /** Properties of network links. Used by the network's defaults, link overrides and the fault `degrade`. */
+import type { Change } from '../../model/change.js';
 import { distribution } from '../distributions/setting.js';
 import { type Mapping, printSettings } from '../print-settings.js';
 import { type Settings, settings, type ValuesOf } from '../setting.js';
+
+/** A large transfer is slow even on an idle link. */
+export const MORE_BANDWIDTH: Change = { role: 'hardware', to: 'more', against: ['overload', 'latency'] };
 
 export const LINK = settings({
   latency: {
     ...distribution('duration', 'The one-way latency of each message.'),
     default: '1ms',
+    changes: [{ role: 'environment', to: 'less', against: ['latency'] }],
     compiles: true,
   },
   loss: { kind: 'ratio', default: '0%', compiles: true, doc: 'The share of messages that are lost.' },
@@ -28,6 +33,7 @@ export const LINK = settings({
     kind: 'bandwidth',
     positive: true,
     default: 'unlimited',
+    changes: [MORE_BANDWIDTH],
     doc: 'The bandwidth from one node to one other node. Every pair has its own. For a limit on all traffic of a node, set `bandwidth` in its group.',
   },
 });

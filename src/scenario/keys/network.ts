@@ -1,5 +1,5 @@
 /** The keys under `network`. */
-import { LINK, LINK_OVERRIDES } from '../../language/links/link.js';
+import { LINK, LINK_OVERRIDES, MORE_BANDWIDTH } from '../../language/links/link.js';
 import { selector } from '../../language/selectors/setting.js';
 import { settings } from '../../language/setting.js';
 import { TRAFFIC_PRICES } from '../price.js';
@@ -17,12 +17,14 @@ export const NETWORK = settings({
     kind: 'bandwidth',
     positive: true,
     optional: true,
+    changes: [MORE_BANDWIDTH],
     doc: 'The bandwidth from each zone to each other zone of its region. All traffic between their nodes shares it. The default is unlimited.',
   },
   regionBandwidth: {
     kind: 'bandwidth',
     positive: true,
     optional: true,
+    changes: [MORE_BANDWIDTH],
     doc: 'The bandwidth from each region to each other region. All traffic between their nodes shares it. The default is unlimited.',
   },
   price: {

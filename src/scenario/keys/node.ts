@@ -2,6 +2,7 @@
 
 import { isZero } from '../../language/distributions/index.js';
 import { distribution } from '../../language/distributions/setting.js';
+import { MORE_BANDWIDTH } from '../../language/links/link.js';
 import { ruled, settings } from '../../language/setting.js';
 import { type Change, change } from '../../model/change.js';
 import { DEFECTS } from '../../sim/deployments/defects.js';
@@ -98,19 +99,23 @@ export const NODE = settings({
     max: TOTAL_MAX.nodes,
     default: 1,
     compiles: true,
+    changes: [{ role: 'hardware', to: 'more', against: ['overload', 'faults'] }],
     doc: 'The number of nodes (instances, pods or replicas) in the group. For a group that changes size, it is the initial number, and may be 0.',
   },
   placement: PLACEMENT_OF_NODES,
   params: compiling('Parameters of the model.', { type: 'object' }),
   ...POD,
-  bandwidth: ruled(
-    'The bandwidth of the network card (NIC) of each node, such as 1Gbps, or { in: 10Gbps, out: 1Gbps }. All transfers in one direction share it fairly. The default is unlimited.',
-    (schemaOf) => ({
-      ...schemaOf({ kind: 'mapping', keys: BANDWIDTH }),
-      title: 'a bandwidth, or a mapping with in and out',
-      type: ['string', 'number', 'object'],
-    }),
-  ),
+  bandwidth: {
+    ...ruled(
+      'The bandwidth of the network card (NIC) of each node, such as 1Gbps, or { in: 10Gbps, out: 1Gbps }. All transfers in one direction share it fairly. The default is unlimited.',
+      (schemaOf) => ({
+        ...schemaOf({ kind: 'mapping', keys: BANDWIDTH }),
+        title: 'a bandwidth, or a mapping with in and out',
+        type: ['string', 'number', 'object'],
+      }),
+    ),
+    changes: [MORE_BANDWIDTH],
+  },
   requestSize: sizes(
     'The size of the requests that the group receives, and of the values that it stores. The default is the size of the request for which the call is made. A single size skips reads, unless one list of steps serves all operations.',
   ),

@@ -1,5 +1,6 @@
 /** What the declarations of several parts of a file have in common. */
 import { ruled, type Schema } from '../../language/setting.js';
+import { change } from '../../model/change.js';
 
 /** The maximum size of all groups of a kind together. A node takes about 10 kB of memory, and a client about 4 kB. */
 export const TOTAL_MAX = { nodes: 100_000, clients: 400_000 } as const;
@@ -21,13 +22,15 @@ export const byName = (of: Schema): Schema => ({
 
 export const listOf = (items: Schema): Schema => ({ type: 'array', items });
 
-export const sizes = (doc: string) =>
-  ruled(`${doc} Write a size, a distribution, or one of them for each operation.`, {
+export const sizes = (doc: string) => ({
+  ...ruled(`${doc} Write a size, a distribution, or one of them for each operation.`, {
     title: 'a size or a distribution, or a mapping from operations to them',
     type: ['string', 'number', 'object'],
     additionalProperties: { type: ['string', 'number'] },
     examples: ['20kB', 'exponential(1MB)'],
-  });
+  }),
+  changes: [change.work(['latency', 'overload', 'cost'])],
+});
 
 /** Declares a key that a rule reads, and whose parts are checked separately for the compiled tier or do not concern it. */
 export const compiling = (...declared: Parameters<typeof ruled>) =>

@@ -1,5 +1,5 @@
 /**
- * The properties of a call policy: their syntax in scenario files, and their defaults.
+ * The properties of a call policy: their syntax in scenario files, their defaults, and the other values to try.
  *
  * The same properties apply to clients and under `calls:` of a node group.
  */
@@ -11,6 +11,7 @@ import { andThen } from '../../language/arguments.js';
 import { ok } from '../../language/expression.js';
 import { printValue } from '../../language/print-settings.js';
 import type { Read } from '../../language/problem.js';
+import { durationNotation } from '../../language/quantity-format.js';
 import type { Setting } from '../../language/setting.js';
 import {
   defaultingTo,
@@ -20,12 +21,14 @@ import {
   readVariant,
   type Variant,
 } from '../../language/variants.js';
+import { type Change, type ChangeOptions, change } from '../../model/change.js';
 import type { Policy, RetryOn, RetryRule } from '../../model/policy.js';
 import { BACKOFFS } from './backoff.js';
 import { BALANCES } from './balance.js';
 import { BREAKERS } from './breaker.js';
 import { BUDGETS } from './budget.js';
-import { CONNECTIONS } from './connection.js';
+import { type CallContext, connectionChanges, orderChanges } from './changes.js';
+import { CONNECTIONS, isOfSessions, keepsTrying } from './connection.js';
 import { POLICY_DEFAULTS, TIMEOUT_MIN } from './defaults.js';
 import { EJECTS } from './eject.js';
 import { FALLBACKS } from './fallback.js';
@@ -38,7 +41,18 @@ import { PUSHBACKS } from './pushback.js';
 import { RESOLVES } from './resolve.js';
 import { RETRY_RULES } from './retry-rule.js';
 
-interface PolicyKeyword<T> extends Setting {
+/** What the search for remedies does with a property. */
+interface Remedies extends Pick<Setting, 'noun'> {
+  readonly changes: readonly Change[] | ((context: CallContext) => readonly Change[]);
+  /** Whether `more` and `less` scale all durations in the value, and not only its first number. */
+  readonly isDistribution?: true;
+  /** Whether it decides how often or how soon an attempt is repeated. */
+  readonly controlsRepeats?: true;
+  /** A factor on the priority of its changes. */
+  readonly weight?: number;
+}
+
+interface PolicyKeyword<T> extends Omit<Setting, 'changes'>, Remedies {
   readonly print?: (value: T) => Json;
   /** Returns the durations that a value of this property contains. */
   readonly times?: (value: T) => readonly Duration[];
@@ -52,18 +66,41 @@ interface PolicyKeyword<T> extends Setting {
 const variantProperty = <T extends { readonly kind: string }>(
   variants: readonly Variant[],
   what: string,
-  doc: string,
+  own: Remedies & { readonly doc: string },
 ): PolicyKeyword<T> => ({
+  ...own,
   kind: (text: string) => readVariant<T>(text, variants, what),
   expected: `${what} such as ${variants.map(({ example }) => example).join(', ')}`,
   examples: variants.map(({ example }) => example),
-  doc,
   compiles: true,
   print: (value) => printVariant(value, variants),
   times: (value) => durationsIn(value, variants),
   shrink: (value) => plainerVariants(value, variants),
-  adapted: (adapt) => variantProperty(variants.map(adapt), what, doc),
+  adapted: (adapt) => variantProperty(variants.map(adapt), what, own),
 });
+
+const OFF = { from: ['none'] };
+const REPEATED = { givesUp: 'at-most-once execution, so the operation must be idempotent' };
+const BACKOFF = 'full-jitter(100ms, 2s)';
+const TIMEOUTS = { start: '10s', reach: '10ms' };
+
+const ifRetrying =
+  (...changes: Change[]) =>
+  ({ policy }: CallContext): readonly Change[] =>
+    policy.attempts > 1 ? changes : [];
+const ifBalanced =
+  (...changes: Change[]) =>
+  ({ callee }: CallContext): readonly Change[] =>
+    callee.isBalanced ? changes : [];
+
+const longer = ({ isClient }: CallContext): ChangeOptions =>
+  isClient ? { givesUp: 'a prompt response, because clients wait longer' } : {};
+
+/** A node that gives up sooner frees its threads and memory, or uses its fallback. A client would only fail sooner. */
+function sooner({ policy, isClient }: CallContext, range: ChangeOptions): readonly Change[] {
+  const against = ['faults', policy.fallback.kind === 'none' ? 'errors' : 'latency'] as const;
+  return isClient ? [] : [change.less(against, { ...range, givesUp: 'slow responses', shedsLoad: true })];
+}
 
 /** Defines the `retry` property. Rules without arguments are stored as plain strings. */
 const retryRule = (variants: readonly Variant[]): PolicyKeyword<RetryRule> => ({
@@ -75,10 +112,22 @@ const retryRule = (variants: readonly Variant[]): PolicyKeyword<RetryRule> => ({
   expected: 'any, safe, failed or on(…)',
   examples: variants.map(({ example }) => example),
   doc: 'Which failures are retried.',
+  noun: 'retry rule',
+  changes: ifRetrying(
+    change.to('safe', 'safety', { from: ['any'], givesUp: 'the retry of writes that time out' }),
+  ),
   compiles: true,
   print: (rule) => (typeof rule === 'string' ? rule : printVariant(rule, variants)),
   shrink: (rule) => (typeof rule === 'string' ? [] : plainerVariants(rule, variants)),
   adapted: (adapt) => retryRule(variants.map(adapt)),
+});
+
+/** Keeps one slow callee from holding all threads of a caller that has other work. */
+const BULKHEAD = change.less('faults', {
+  ...OFF,
+  start: 'pool(50, queueLimit=0)',
+  givesUp: 'calls that find the pool full',
+  shedsLoad: true,
 });
 
 const itself = (value: Duration): readonly Duration[] => [value];
@@ -92,6 +141,7 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
     examples: LIKES.map(({ example }) => example),
     doc: 'A real client library to imitate. Its measured defaults apply to all keys and arguments that this policy does not set.',
     compiles: true,
+    changes: [],
   },
   timeout: {
     kind: 'duration',
@@ -101,6 +151,15 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
     compiles: true,
     times: itself,
     shrink: rounder,
+    changes: (call) => [
+      change.more(['errors', 'collapse'], longer(call)),
+      ...(call.policy.attempts > 1
+        ? [change.less(['faults', 'latency'], TIMEOUTS)]
+        : [
+            ...sooner(call, TIMEOUTS),
+            change.less('faults', { ...TIMEOUTS, ...REPEATED, with: { attempts: 3 } }),
+          ]),
+    ],
   },
   deadline: {
     kind: 'duration',
@@ -110,11 +169,19 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
     compiles: true,
     times: itself,
     shrink: rounder,
+    changes: (call) => [change.more('errors', longer(call)), ...sooner(call, { reach: TIMEOUTS.reach })],
   },
   passDeadline: {
     kind: 'flag',
     doc: 'Whether requests carry the time left until the deadline. Downstream services start no work after that time has passed. Time spent on the network is not deducted. The `timeout` is never propagated.',
     compiles: true,
+    noun: 'deadline propagation',
+    // Callees drop work whose deadline has passed. Without a deadline, the change allows the time of one attempt.
+    changes({ policy: { timeout, deadline } }) {
+      if (timeout === Infinity) return [];
+      const added = { with: { deadline: durationNotation(timeout) }, givesUp: 'retries after a timeout' };
+      return [change.to(true, 'collapse', { from: [false], ...(deadline === Infinity && added) })];
+    },
   },
   attempts: {
     kind: 'count',
@@ -123,84 +190,190 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
     doc: 'The maximum number of attempts, including the first. The first try counts, so two retries are `attempts: 3`.',
     compiles: true,
     shrink: (value) => [2, 3, 5, 10].filter((fewer) => fewer < value),
+    controlsRepeats: true,
+    changes: ({ policy: { attempts } }) => [
+      change.more(['errors', 'faults'], attempts > 1 ? {} : REPEATED),
+      change.less(attempts < Infinity ? ['retries', 'safety'] : 'retries', {
+        start: 3,
+        givesUp: 'some tolerance of transient errors',
+      }),
+    ],
   },
   retry: retryRule(RETRY_RULES),
-  backoff: variantProperty(BACKOFFS, 'a backoff', 'How long to wait before each retry.'),
-  pushback: variantProperty(
-    PUSHBACKS,
-    'a rule',
-    'What to do when a server requests a delay before the retry, as with Retry-After.',
-  ),
-  budget: variantProperty(BUDGETS, 'a budget', 'A limit on the number of retries.'),
-  pace: variantProperty(
-    PACES,
-    'a pacing rule',
-    'A limit on the rate of attempts, which adapts to throttling.',
-  ),
-  hedge: variantProperty(
-    HEDGES,
-    'a hedging rule',
-    'When to send a second request to another node before the first has responded.',
-  ),
+  backoff: variantProperty(BACKOFFS, 'a backoff', {
+    doc: 'How long to wait before each retry.',
+    isDistribution: true,
+    controlsRepeats: true,
+    changes: ifRetrying(
+      change.to(BACKOFF, ['retries', 'faults'], OFF),
+      change.to(BACKOFF, 'retries', { from: ['constant', 'linear'] }),
+      change.more('faults'),
+      change.less('latency'),
+    ),
+  }),
+  pushback: variantProperty(PUSHBACKS, 'a rule', {
+    doc: 'What to do when a server requests a delay before the retry, as with Retry-After.',
+    changes: ifRetrying(
+      change.to('at-least(extra=5s)', 'errors', { from: ['ignore', 'exactly'], ifStated: true }),
+    ),
+  }),
+  budget: variantProperty(BUDGETS, 'a budget', {
+    doc: 'A limit on the number of retries.',
+    noun: 'retry budget',
+    controlsRepeats: true,
+    changes: ifRetrying(
+      change.to('share(10%)', 'retries', OFF),
+      change.more('errors'),
+      change.less('retries', { from: ['share', 'tokens'] }),
+    ),
+  }),
+  pace: variantProperty(PACES, 'a pacing rule', {
+    doc: 'A limit on the rate of attempts, which adapts to throttling.',
+    changes: [
+      change.to('none', ['latency', 'errors'], { givesUp: 'the protection of a callee that throttles' }),
+    ],
+  }),
+  hedge: variantProperty(HEDGES, 'a hedging rule', {
+    doc: 'When to send a second request to another node before the first has responded.',
+    noun: 'hedging',
+    controlsRepeats: true,
+    changes: ({ policy }) => [
+      change.to('percentile(90%, last=100)', 'latency', { ...OFF, ...REPEATED }),
+      change.less('latency', { from: ['after'] }),
+      // Hedged requests multiply the load on a slow callee, as retries do.
+      ...(policy.hedge.kind === 'none'
+        ? []
+        : [
+            change.to('none', 'retries', {
+              givesUp: 'the protection of hedged requests against a slow response',
+            }),
+          ]),
+      change.more('retries', { from: ['after'] }),
+    ],
+  }),
   cancel: {
     kind: 'choice',
     options: ['never', 'on-answer', 'on-start'],
     doc: 'When redundant attempts are cancelled. `on-answer` cancels them when another attempt receives a response. `on-start` cancels them when a server starts work on another attempt, and sends no further hedged requests.',
+    changes: ({ policy }) =>
+      policy.hedge.kind === 'none'
+        ? []
+        : [change.to('on-answer', ['overload', 'latency'], { from: ['never'] })],
   },
-  breaker: variantProperty(
-    BREAKERS,
-    'a breaker',
-    'The circuit breaker, which temporarily stops requests to a failing callee.',
-  ),
-  limit: variantProperty(
-    LIMITS,
-    'a limit',
-    'A limit on concurrent calls, such as a connection pool or a bulkhead.',
-  ),
-  keyLimit: variantProperty(
-    FIXED_LIMITS,
-    'a limit',
-    'A limit on concurrent calls with the same key, such as a tenant. Each caller node has a separate pool and queue for each key. A call that waits for its key does not count towards `limit`.',
-  ),
-  connection: variantProperty(
-    CONNECTIONS,
-    'a kind of connection',
-    'What it costs to open and to hold a connection, and when the caller closes it. The key `limit` sets the maximum size of the pool.',
-  ),
-  balance: variantProperty(
-    BALANCES,
-    'a balancing algorithm',
-    'Load balancing: how to choose the node that receives a request. Calls to a database go to its primary by default, and calls to a sharded cache without replicas use `by-key`. Otherwise, direct clients of replicated stores, clients with a `connection`, and clients in hunts are `sticky` by default.',
-  ),
-  prefer: variantProperty(
-    PREFERS,
-    'a locality',
-    'Whether the caller uses the nodes in its own zone or region first.',
-  ),
-  resolve: variantProperty(
-    RESOLVES,
-    'a rule for look-ups',
-    'When the caller repeats the look-up of a callee that is a name, such as a DNS record. It has no effect on other callees.',
-  ),
-  eject: variantProperty(
-    EJECTS,
-    'an ejection rule',
-    'Outlier detection: when to stop using a failing node temporarily.',
-  ),
-  reconnect: variantProperty(
-    BACKOFFS,
-    'a backoff',
-    'How long the caller skips a node that refused a connection. Requests go to another node without counting as a retry, and fail immediately if no node is left. With `none`, a refused connection is an ordinary failure. For a client group with `sessions`, and for a `connection` with `keepTrying`, it is the delay before each attempt to reconnect.',
-  ),
-  fallback: variantProperty(
-    FALLBACKS,
-    'a fallback',
-    'The substitute response when the call fails. The operation then counts as successful but degraded.',
-  ),
+  breaker: variantProperty(BREAKERS, 'a breaker', {
+    doc: 'The circuit breaker, which temporarily stops requests to a failing callee.',
+    isDistribution: true,
+    changes: [
+      change.to('share(50%, last=50, open=5s)', ['retries', 'faults'], {
+        givesUp: 'the calls that the open breaker rejects, which fail without being tried',
+      }),
+      change.less('errors', {
+        givesUp: 'some of the time in which an open breaker lets the callee recover',
+      }),
+    ],
+  }),
+  limit: variantProperty(LIMITS, 'a limit', {
+    doc: 'A limit on concurrent calls, such as a connection pool or a bulkhead.',
+    noun: 'connection pool',
+    changes: ({ policy, callee, hasOtherCallees }) => [
+      change.limit(`connections to ${callee.name}`),
+      // A callee whose requests slow each other down does more with fewer connections.
+      change.less('overload'),
+      ...orderChanges(policy),
+      ...(hasOtherCallees ? [BULKHEAD] : []),
+    ],
+  }),
+  keyLimit: variantProperty(FIXED_LIMITS, 'a limit', {
+    doc: 'A limit on concurrent calls with the same key, such as a tenant. Each caller node has a separate pool and queue for each key. A call that waits for its key does not count towards `limit`.',
+    changes: ({ callee }) => [
+      change.limit(`limit per key to ${callee.name}`, {
+        givesUp: 'some protection of the callee from a busy key',
+      }),
+      change.less('overload'),
+    ],
+  }),
+  connection: variantProperty(CONNECTIONS, 'a kind of connection', {
+    doc: 'What it costs to open and to hold a connection, and when the caller closes it. The key `limit` sets the maximum size of the pool.',
+    changes: connectionChanges,
+  }),
+  balance: variantProperty(BALANCES, 'a balancing algorithm', {
+    doc: 'Load balancing: how to choose the node that receives a request. Calls to a database go to its primary by default, and calls to a sharded cache without replicas use `by-key`. Otherwise, direct clients of replicated stores, clients with a `connection`, and clients in hunts are `sticky` by default.',
+    noun: 'load balancing',
+    changes: ifBalanced(
+      change.to('round-robin', 'imbalance', { from: ['sticky', 'pinned', 'in-order', 'pick-first'] }),
+      change.to('least-connections', ['latency', 'faults'], {
+        from: ['random', 'round-robin', 'weighted'],
+      }),
+      change.to('least-connections', 'imbalance', {
+        from: ['hash'],
+        givesUp: 'the affinity of keys to nodes',
+      }),
+      change.to('read-replicas', 'imbalance', {
+        from: ['primary'],
+        givesUp: 'consistency, because reads can be stale',
+      }),
+      change.to('primary', 'safety', {
+        from: ['read-replicas'],
+        givesUp: 'the read capacity of the replicas',
+      }),
+    ),
+  }),
+  prefer: variantProperty(PREFERS, 'a locality', {
+    doc: 'Whether the caller uses the nodes in its own zone or region first.',
+    noun: 'locality preference',
+    changes: ifBalanced(
+      change.to('zone(pending=2)', 'imbalance', { from: ['zone'] }),
+      change.to('none', ['imbalance', 'faults'], {
+        givesUp: 'locality, so more traffic crosses zones or regions',
+      }),
+      change.to('zone', ['latency', 'cost'], OFF),
+    ),
+  }),
+  resolve: variantProperty(RESOLVES, 'a rule for look-ups', {
+    doc: 'When the caller repeats the look-up of a callee that is a name, such as a DNS record. It has no effect on other callees.',
+    noun: 'name resolution',
+    changes: [change.to('ttl', 'faults')],
+  }),
+  eject: variantProperty(EJECTS, 'an ejection rule', {
+    doc: 'Outlier detection: when to stop using a failing node temporarily.',
+    noun: 'outlier ejection',
+    changes: ifBalanced(change.to('share(50%, every=1s, min=5, members=2, max=50%)', 'faults', OFF)),
+  }),
+  reconnect: variantProperty(BACKOFFS, 'a backoff', {
+    doc: 'How long the caller skips a node that refused a connection. Requests go to another node without counting as a retry, and fail immediately if no node is left. With `none`, a refused connection is an ordinary failure. For a client group with `sessions`, and for a `connection` with `keepTrying`, it is the delay before each attempt to reconnect.',
+    noun: 'reconnect backoff',
+    isDistribution: true,
+    controlsRepeats: true,
+    // Sessions reconnect together, and their load falls on groups behind the callee, so the callee's pressure understates it.
+    weight: 3,
+    changes: ({ policy: { connection } }) =>
+      isOfSessions(connection)
+        ? [
+            change.less(['latency', 'faults', 'errors']),
+            change.more(['overload', 'collapse'], { givesUp: 'a prompt return of the sessions' }),
+            change.to('full-jitter(5s, 30s)', ['overload', 'faults', 'collapse'], {
+              from: ['none', 'constant', 'linear', 'exponential', 'capped-exponential'],
+              givesUp: 'a prompt return of some sessions',
+            }),
+          ]
+        : [change.less(['faults', 'errors'], { ifStated: !keepsTrying(connection) })],
+  }),
+  fallback: variantProperty(FALLBACKS, 'a fallback', {
+    doc: 'The substitute response when the call fails. The operation then counts as successful but degraded.',
+    // A fallback for a call that has no other way to the data would only relabel failures as successes.
+    changes({ callee, hasOtherCallees }) {
+      const givesUp =
+        'the writes and invalidations that fail to reach the cache; failed reads count as misses';
+      return callee.isCacheAside && hasOtherCallees
+        ? [change.to('value(null)', 'faults', { ...OFF, givesUp })]
+        : [];
+    },
+  }),
   idempotencyKeys: {
     kind: 'flag',
     doc: 'Whether all attempts of an operation carry the same idempotency key, so that a store applies the operation once. If false, the store treats every retry as a separate operation, including retries by a proxy.',
     compiles: true,
+    changes: [change.to(true, 'safety')],
   },
 };
 

@@ -13,11 +13,11 @@ import type { Connection, ServerEnd } from '../calls/connection/pool.js';
 import type { WorldCore } from './core.js';
 import type { Node, NodeListener } from './node.js';
 import { NO_REQUEST } from './observer.js';
+import { SLOTS } from './server-connections.js';
 
 export type ListenerPort = Pick<WorldCore, 'kernel' | 'meters' | 'recorder' | 'later' | 'spans'>;
 
-/** The name of the resource that connections and sessions hold. */
-export const SLOTS = 'open connections';
+export { SLOTS };
 export const TOO_MANY = 'too many connections';
 
 /** Returns the listener of a node, and creates it at the first call. */

@@ -1,10 +1,11 @@
-/** Lists everything that a search may change in a scenario, from what parameters and families declare. */
+/** Lists everything that a search may change in a scenario, from what settings and families declare. */
 
 import type { Factor } from '../../../analysis/results/advice.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
+import { LINK } from '../../../language/links/link.js';
 import { durationNotation } from '../../../language/quantity-format.js';
 import { groupsOf } from '../../../language/selectors/selector.js';
-import { leavesOf } from '../../../language/setting.js';
+import { changesOf, leavesOf, type Setting } from '../../../language/setting.js';
 import { type Change, type ChangeRole, change, type Proposal } from '../../../model/change.js';
 import { scalable } from '../../../model/control-plane.js';
 import type { AnyModel } from '../../../model/model.js';
@@ -12,6 +13,8 @@ import type { ParamSpec } from '../../../model/params.js';
 import type { Policy } from '../../../model/policy.js';
 import { unusedParams } from '../../../scenario/applies-when.js';
 import { groupsCalledBy, groupsInSteps, holdersOf, reachedFrom } from '../../../scenario/called-groups.js';
+import { CLIENT } from '../../../scenario/keys/client.js';
+import { NETWORK as NETWORK_KEYS } from '../../../scenario/keys/network.js';
 import { NODE } from '../../../scenario/keys/node.js';
 import type { NodeGroup } from '../../../scenario/node-group.js';
 import { paramTree } from '../../../scenario/print.js';
@@ -22,14 +25,15 @@ import { withInherited } from '../../../scenario/settings.js';
 import { linksIn } from '../../../scenario/sizes.js';
 import type { Models } from '../../../scenario/source.js';
 import { numbersIn } from '../../../scenario/vary.js';
+import { type CallContext, idleOutlasting } from '../../../sim/calls/changes.js';
+import { isOfSessions } from '../../../sim/calls/connection.js';
 import { defaultsFor, POLICY_DEFAULTS } from '../../../sim/calls/defaults.js';
-import { printPolicy } from '../../../sim/calls/policy.js';
+import { POLICY, printPolicy } from '../../../sim/calls/policy.js';
 import { isListener } from '../../../sim/workload/client-group.js';
+import { CONNECTIONS } from '../../../sim/world/server-connections.js';
 import { NETWORK, SIZE_KEYS } from '../../../sim/world/wire/sizes.js';
 import { loadOf } from '../../run/load.js';
 import { addsCapacity, breaksLoop, type Candidate, type Editable, type Intervention } from './candidate.js';
-import { idleOutlasting, LONGER_DRAIN, LONGER_IDLE, MORE_SLOTS } from './connection-changes.js';
-import { type Changes, changesByKind, LONGER_PRE_STOP, MORE_NODES, policyChanges } from './core-changes.js';
 import { factorBetween, ladderOf, type Rung, totalDuration } from './ladder.js';
 import { podCandidates } from './pod-changes.js';
 
@@ -101,6 +105,26 @@ function ofParams(group: NodeGroup, model: AnyModel, stated: Stated, isContended
   });
 }
 
+/** The changes of a parameter whose model declares none at all, such as a user's own model. */
+function changesByKind(spec: ParamSpec): readonly Change[] {
+  switch (spec.kind) {
+    case 'count':
+    case 'duration':
+    case 'rate':
+      return [change.more(['overload', 'errors']), change.less(['latency', 'faults'])];
+    case 'flag':
+      return [true, false].map((value) => change.to(value, ['safety', 'faults']));
+    case 'choice':
+      return spec.options.map((value) => change.to(value, ['safety', 'faults']));
+    case 'delay':
+    case 'delays':
+    case 'steps':
+      return [change.work()];
+    default:
+      return [];
+  }
+}
+
 /** The durations in other steps are not work. An example is the time for which `crash for 1s` stops a node. */
 const TIMED_STEP = /^(compute|wait)\b/;
 const FAILING_STEP = /^fail \d/;
@@ -127,7 +151,7 @@ function ofWork(site: Site, declared: Change, { kind }: ParamSpec, stated: State
 }
 
 /** The concurrency of a batch can stand for a number of devices, such as GPUs, so it counts as hardware. */
-const BATCH_CHANGES: Changes = {
+const BATCH_CHANGES: Readonly<Record<string, readonly Change[]>> = {
   size: [change.more('overload'), change.less('latency', { givesUp: 'the throughput of large batches' })],
   wait: [change.more('overload'), change.less('latency')],
   concurrency: [{ role: 'hardware', to: 'more', against: ['overload'] }],
@@ -148,13 +172,19 @@ function ofBatches(site: Site, stated: Stated): Candidate[] {
         return steps.slice(0, index) + changed.join(', ') + steps.slice(index + list.length);
       },
     });
-    return ofSection(BATCH_CHANGES, siteOf, stated);
+    return Object.entries(BATCH_CHANGES).flatMap(([name, changes]) =>
+      ofChanges(siteOf(name), changes, stated),
+    );
   });
 }
 
+/** The keys of a node group whose declared changes are fitted to the rest of the scenario. */
+const KEYS_WITH_RULES = ['count', 'connections', 'bandwidth', ...SIZE_KEYS];
+const LONGER_PRE_STOP = change.more('errors', { start: '5s' });
+
 function ofGroup(group: NodeGroup, { nodes }: Scenario, models: Models, stated: Stated): Candidate[] {
   const { name, model, count, lifecycle } = group;
-  const site = { section: `nodes.${name}`, group: name, byDefault: undefined };
+  const site = { section: `nodes.${name}`, group: name };
   // Further nodes of a replicated store add less capacity than they add work.
   const isReplicated =
     !scalable.of(models.get(model)) && models.get(model)?.kind === 'store' && !models.get(model)?.router;
@@ -179,18 +209,19 @@ function ofGroup(group: NodeGroup, { nodes }: Scenario, models: Models, stated: 
     subject: `the ${noun} of ${name}`,
     isDistribution: true,
   });
-  const declared = leavesOf(NODE, group).flatMap(([key, { changes = [], noun }]) =>
-    changes.flatMap((each) => {
+  const plain = leavesOf(NODE, group).filter(([key]) => !KEYS_WITH_RULES.includes(key.split('.')[0]!));
+  const declared = plain.flatMap(([key, setting]) =>
+    changesOf(setting).flatMap((each) => {
       // A tenth of a large error can still break a guarantee.
       const reach = each.role === 'environment' && { factorMax: FACTOR_MAX.setting };
-      return ofSite({ ...ofKey(key, noun), ...reach }, each, stated);
+      return ofSite({ ...ofKey(key, setting.noun), ...reach }, each, stated);
     }),
   );
   return [
     // With an autoscaler, the count is only the initial size, which would help for no longer than a run lasts.
     ...(resizerOf(name, nodes, models)
       ? []
-      : ofSite(size, { ...MORE_NODES, ...(givesUp && { givesUp }) }, stated)),
+      : NODE.count.changes.flatMap((each) => ofSite(size, { ...each, ...(givesUp && { givesUp }) }, stated))),
     ...declared,
     ...(lifecycle ? ofSite(ofKey('lifecycle.preStop'), LONGER_PRE_STOP, stated) : []).map((each) =>
       withGracePeriod(each, group, stated, (preStop) => {
@@ -226,29 +257,27 @@ function withGracePeriod(
 
 function ofConnections(group: NodeGroup, scenario: Scenario, stated: Stated): Candidate[] {
   const { name, lifecycle } = group;
-  const siteOf = (key: string): Site => ({
-    section: `nodes.${name}`,
-    key: `connections.${key}`,
-    group: name,
-    subject: `the connections.${key} of ${name}`,
-    byDefault: undefined,
-  });
   const drains = lifecycle && scenario.clients.some((each) => holdersOf(scenario, each).includes(name));
   const idleMin = idleOutlasting([
     ...scenario.nodes.map(({ calls }) => calls[name]),
     ...scenario.clients.filter(({ target }) => target === name),
   ]);
   const factorMax = Math.max(FACTOR_MAX.setting, (2 * idleMin) / (group.connections?.idle || Infinity));
-  return [
-    ...ofSite(siteOf('max'), MORE_SLOTS, stated),
-    ...ofSite({ ...siteOf('idle'), factorMax }, LONGER_IDLE, stated).map((each) => ({
-      ...each,
-      steps: each.steps.filter(({ settings }) => totalDuration(settings[0]!.value) >= idleMin),
-    })),
-    ...(drains ? ofSite(siteOf('drain'), LONGER_DRAIN, stated) : []).map((each) =>
+  return Object.entries<Setting>(CONNECTIONS).flatMap(([own, setting]) => {
+    const key = `connections.${own}`;
+    const subject = `the ${setting.noun ?? key} of ${name}`;
+    const site = { section: `nodes.${name}`, key, group: name, subject };
+    const found = ofChanges({ ...site, ...(own === 'idle' && { factorMax }) }, changesOf(setting), stated);
+    if (own === 'idle')
+      return found.map((each) => ({
+        ...each,
+        steps: each.steps.filter(({ settings }) => totalDuration(settings[0]!.value) >= idleMin),
+      }));
+    if (own !== 'drain') return found;
+    return (drains ? found : []).map((each) =>
       withGracePeriod({ ...each, isStated: true }, group, stated, (drain) => lifecycle!.preStop + drain),
-    ),
-  ];
+    );
+  });
 }
 
 function ofPolicies(scenario: Scenario, models: Models, stated: Stated): Candidate[] {
@@ -257,39 +286,38 @@ function ofPolicies(scenario: Scenario, models: Models, stated: Stated): Candida
   const modelOf = (name: string) => models.get(groupOf(name)?.model ?? '');
   const ofEdge = (group: string, callee: string, policy: Policy, isClient: boolean) => {
     const printed = printPolicy({ ...policy, like: 'none' });
-    const siteOf = (key: string): Site => ({
-      section: isClient ? `clients.${group}` : `nodes.${group}.calls.${callee}`,
-      key,
-      group,
-      callee,
-      subject: `the ${POLICY_NOUNS[key] ?? key} of ${group} → ${callee}`,
-      byDefault: printed[key],
-      isDistribution: ['backoff', 'breaker', 'reconnect'].includes(key),
-      isContended: feedsContention(callee, scenario, models),
-      ...(key === 'reconnect' && { weight: RECONNECT_WEIGHT }),
-    });
-    const changes = policyChanges({
-      callee: nodes.find(({ name }) => name === callee)!,
+    const target = groupOf(callee)!;
+    const context: CallContext = {
       policy,
       isClient,
-      isListener: clients.some((each) => each.name === group && isListener(each)),
-      isCache: modelOf(callee)?.kind === 'cache',
       hasOtherCallees: nodes.some((each) => each.name === group && groupsCalledBy(each).length > 1),
-    });
+      callee: {
+        name: callee,
+        isBalanced: target.count > 1 || target.lifecycle !== undefined,
+        isCacheAside: modelOf(callee)?.kind === 'cache' && groupsCalledBy(target).length === 0,
+        idle: target.connections?.idle ?? Infinity,
+      },
+    };
+    const section = isClient ? `clients.${group}` : `nodes.${group}.calls.${callee}`;
+    const edge = { section, group, callee, isContended: feedsContention(callee, scenario, models) };
+    const onlyListens = clients.some((each) => each.name === group && isListener(each));
     // A change that only curbs retries proves that they are the cause.
     const retries = {
       subject: `the retries of ${group} → ${callee}`,
       value: `attempts: ${printed.attempts}`,
     };
-    return Object.entries(changes).flatMap(([key, own]) =>
-      ofSection({ [key]: own }, siteOf, stated)
+    return keysToChange(policy, onlyListens).flatMap((key) => {
+      const { noun = key, isDistribution = false, controlsRepeats = false, weight = 1 } = POLICY[key];
+      const subject = `the ${noun} of ${group} → ${callee}`;
+      const site = { ...edge, key, subject, byDefault: printed[key], isDistribution, weight };
+      return ofChanges(site, changesOf(POLICY[key], context), stated)
         .map((each) =>
           key !== 'hedge' && each.against.includes('retries') && !each.against.includes('faults')
             ? { ...each, isStated: true, factor: { ...each.factor, ...retries } }
             : each,
         )
-        .map((each) => ({ ...each, curbsRepeats: REPEAT_KEYS.includes(key) && breaksLoop(each) })),
-    );
+        .map((each) => ({ ...each, curbsRepeats: controlsRepeats && breaksLoop(each) }));
+    });
   };
   return [
     ...nodes.flatMap(({ name, params, calls }) =>
@@ -307,24 +335,17 @@ function ofPolicies(scenario: Scenario, models: Models, stated: Stated): Candida
   ];
 }
 
-/** The keys of a policy that decide how often and how soon an attempt is repeated. */
-const REPEAT_KEYS = ['attempts', 'backoff', 'budget', 'hedge', 'reconnect'];
+/** Breaks ties between changes of equal priority. Keys that are not listed come last. */
+const POLICY_ORDER =
+  `timeout deadline passDeadline attempts retry backoff budget pushback pace breaker hedge cancel
+  limit reconnect keyLimit balance prefer eject resolve fallback idempotencyKeys`.split(/\s+/);
 
-/** Sessions reconnect together, and their load falls on groups behind the callee, so the callee's pressure understates it. */
-const RECONNECT_WEIGHT = 3;
-
-const POLICY_NOUNS: Readonly<Record<string, string>> = {
-  limit: 'connection pool',
-  balance: 'load balancing',
-  prefer: 'locality preference',
-  retry: 'retry rule',
-  passDeadline: 'deadline propagation',
-  budget: 'retry budget',
-  hedge: 'hedging',
-  eject: 'outlier ejection',
-  resolve: 'name resolution',
-  reconnect: 'reconnect backoff',
-};
+function keysToChange({ connection }: Policy, onlyListens: boolean): readonly (keyof Policy)[] {
+  const keys = [...new Set([...POLICY_ORDER, ...Object.keys(POLICY)])] as (keyof Policy)[];
+  if (!isOfSessions(connection)) return keys;
+  // The operations of a session can only go to the node that holds it.
+  return onlyListens ? ['connection', 'reconnect'] : keys.filter((key) => key !== 'hedge' && key !== 'eject');
+}
 
 function ofProposals(sizes: readonly Proposal[]): Candidate {
   const { subject, role, group, against, givesUp } = sizes[0]!;
@@ -344,18 +365,12 @@ function ofProposals(sizes: readonly Proposal[]): Candidate {
   };
 }
 
-/** A large transfer is slow even on an idle link. */
-const MORE_BANDWIDTH: Change = { role: 'hardware', to: 'more', against: ['overload', 'latency'] };
 const LEVELS = ['zone', 'region'] as const;
 
 /** The bandwidth of the network and of each link rule, if it is limited. The queue of a link is a resource of the sender. */
 function ofLinks({ network }: Scenario, stated: Stated): Candidate[] {
-  const all = {
-    section: 'network',
-    key: 'bandwidth',
-    subject: 'the network bandwidth',
-    byDefault: undefined,
-  };
+  const all = { section: 'network', key: 'bandwidth', subject: 'the network bandwidth' };
+  const { changes } = LINK.bandwidth;
   const ofRules = network.links.flatMap((rule, i) => {
     const [group] = groupsOf(rule.from);
     const [receiver] = groupsOf(rule.to);
@@ -366,22 +381,15 @@ function ofLinks({ network }: Scenario, stated: Stated): Candidate[] {
       group,
       subject: `the bandwidth ${group === receiver ? `within ${group}` : `from ${group} to ${receiver}`}`,
     };
-    return ofSite(site, { ...MORE_BANDWIDTH, resource: `link to ${receiver}` }, stated);
+    return changes.flatMap((each) => ofSite(site, { ...each, resource: `link to ${receiver}` }, stated));
   });
-  return [...ofSite(all, MORE_BANDWIDTH, stated), ...ofRules].filter(addsCapacity);
+  return [...ofChanges(all, changes, stated), ...ofRules].filter(addsCapacity);
 }
 
 /** The bandwidth of the nodes of each group, and of the links between zones and between regions. */
 function ofSharedBandwidths(scenario: Scenario, stated: Stated): Candidate[] {
-  const raised = (
-    section: string,
-    key: string,
-    subject: string,
-    relieves: NonNullable<Candidate['relieves']>,
-  ) =>
-    ofSite({ ...relieves, section, key, subject, byDefault: undefined }, MORE_BANDWIDTH, stated).map(
-      (each) => ({ ...each, relieves }),
-    );
+  const raised = (site: Site, changes: readonly Change[], relieves: NonNullable<Candidate['relieves']>) =>
+    ofChanges(site, changes, stated).map((each) => ({ ...each, relieves }));
   const ofNodes = {
     bandwidth: [NETWORK.in, NETWORK.out],
     'bandwidth.in': [NETWORK.in],
@@ -389,15 +397,16 @@ function ofSharedBandwidths(scenario: Scenario, stated: Stated): Candidate[] {
   };
   return [
     ...scenario.nodes.flatMap(({ name: group }) =>
-      Object.entries(ofNodes).flatMap(([key, resources]) =>
-        raised(`nodes.${group}`, key, `the ${key} of ${group}`, { group, resources }),
-      ),
-    ),
-    ...LEVELS.flatMap((level) =>
-      raised('network', `${level}Bandwidth`, `the bandwidth between ${level}s`, {
-        resources: linksIn(scenario, level),
+      Object.entries(ofNodes).flatMap(([key, resources]) => {
+        const site = { section: `nodes.${group}`, key, group, subject: `the ${key} of ${group}` };
+        return raised(site, NODE.bandwidth.changes, { group, resources });
       }),
     ),
+    ...LEVELS.flatMap((level) => {
+      const key = `${level}Bandwidth` as const;
+      const site = { section: 'network', key, subject: `the bandwidth between ${level}s` };
+      return raised(site, NETWORK_KEYS[key].changes, { resources: linksIn(scenario, level) });
+    }),
   ].filter(addsCapacity);
 }
 
@@ -417,25 +426,23 @@ function ofSizes(scenario: Scenario, stated: Stated): Candidate[] {
       key: [key, ...operation].join('.'),
       group,
       subject: `the ${key} of ${[group, ...operation].join('.')}`,
-      byDefault: undefined,
       isDistribution: true,
     };
-    return ofSite(site, change.work(['latency', 'overload', 'cost']), stated).map((each) => ({
-      ...each,
-      relieves: { resources },
-    }));
+    return ofChanges(site, CLIENT.size.changes, stated).map((each) => ({ ...each, relieves: { resources } }));
   });
 }
 
 function ofEnvironment(scenario: Scenario, stated: Stated): Candidate[] {
-  const network = {
-    section: 'network',
-    key: 'latency',
-    subject: 'the network latency',
-    byDefault: undefined,
-    isDistribution: true,
-  };
-  const ofNetwork = ofSite(network, { role: 'environment', to: 'less', against: ['latency'] }, stated);
+  const ofNetwork = leavesOf(NETWORK_KEYS, scenario.network).flatMap(([key, setting]) => {
+    const site = {
+      section: 'network',
+      key,
+      subject: `the network ${setting.noun ?? key}`,
+      isDistribution: true,
+    };
+    // A bandwidth relieves particular links, which the functions above find.
+    return setting.kind === 'bandwidth' ? [] : ofChanges(site, changesOf(setting), stated);
+  });
   const load = loadOf(scenario);
   if (load === undefined) return ofNetwork;
   const steps = [{ label: 'halve the load', settings: load.settingsAt(load.stated / 2), factor: 2 }];
@@ -452,8 +459,8 @@ function ofEnvironment(scenario: Scenario, stated: Stated): Candidate[] {
   ];
 }
 
-const ofSection = (changes: Changes, siteOf: (key: string) => Site, stated: Stated): Candidate[] =>
-  Object.entries(changes).flatMap(([key, own]) => own.flatMap((each) => ofSite(siteOf(key), each, stated)));
+const ofChanges = (site: Site, changes: readonly Change[], stated: Stated): Candidate[] =>
+  changes.flatMap((each) => ofSite(site, each, stated));
 
 /** The largest factor by which a number is changed. */
 const FACTOR_MAX: Readonly<Record<ChangeRole, number>> = {
@@ -470,7 +477,7 @@ interface Site extends Pick<Factor, 'subject' | 'group' | 'callee'> {
   readonly section: string;
   readonly key: string;
   /** The value if the file does not mention it. */
-  readonly byDefault: unknown;
+  readonly byDefault?: unknown;
   readonly isDistribution?: boolean;
   readonly weight?: number;
   readonly factorMax?: number;

@@ -1,15 +1,29 @@
-/** The changes that connections declare: for pools, for sessions, and for the nodes that hold them. */
+/** What the `changes` of a policy's keys may depend on, and the changes to single arguments of `connection` and `limit`. */
 
-import { type Duration, SECOND } from '../../../kernel/time.js';
-import { defaultingTo, printVariant, type Variant } from '../../../language/variants.js';
-import { type Change, type ChangeOptions, change, type FailureKind } from '../../../model/change.js';
-import type { Policy, PooledConnection, SessionConnection } from '../../../model/policy.js';
-import type { NodeGroup } from '../../../scenario/node-group.js';
-import { streamsNameOf } from '../../../sim/calls/connection/streams.js';
-import { CONNECTIONS, isOfSessions, isPooled } from '../../../sim/calls/connection.js';
-import { LIMITS } from '../../../sim/calls/limit.js';
-import { argumentsOf, programOf } from '../../../sim/calls/programs.js';
-import { SLOTS } from '../../../sim/world/listener.js';
+import { type Duration, SECOND } from '../../kernel/time.js';
+import { defaultingTo, printVariant, type Variant } from '../../language/variants.js';
+import { type Change, type ChangeOptions, change, type FailureKind } from '../../model/change.js';
+import type { Policy, PooledConnection, SessionConnection } from '../../model/policy.js';
+import { streamsNameOf } from './connection/streams.js';
+import { CONNECTIONS, isOfSessions, isPooled } from './connection.js';
+import { LIMITS } from './limit.js';
+import { argumentsOf, programOf } from './programs.js';
+
+/** The calls from one group to another. */
+export interface CallContext {
+  readonly policy: Policy;
+  readonly isClient: boolean;
+  readonly hasOtherCallees: boolean;
+  readonly callee: {
+    readonly name: string;
+    /** Whether it has several nodes, or may get them. */
+    readonly isBalanced: boolean;
+    /** Whether it is a cache that does not load what it lacks. */
+    readonly isCacheAside: boolean;
+    /** Its keep-alive timeout. */
+    readonly idle: Duration;
+  };
+}
 
 type Arguments = Partial<Omit<PooledConnection, 'kind'> & Omit<SessionConnection, 'kind'>>;
 type Setter = (changed: Arguments, against: readonly FailureKind[], options?: ChangeOptions) => Change;
@@ -25,7 +39,7 @@ const LOGIN_TIMEOUT = 2 * SECOND;
 const FACTOR = 10;
 
 /** The changes of the policy's `connection`. Each is the whole value, with one argument changed. */
-export function connectionChanges(policy: Policy, callee: NodeGroup): readonly Change[] {
+export function connectionChanges({ policy, callee }: CallContext): readonly Change[] {
   const { connection } = policy;
   if (connection.kind === 'none') return [];
   const set: Setter = (changed, against, options) =>
@@ -44,7 +58,7 @@ export function connectionChanges(policy: Policy, callee: NodeGroup): readonly C
     }),
     ...(maxAge < Infinity ? [set({ maxAge: 10 * maxAge }, ['overload', 'latency', 'errors'])] : []),
     // Only new connections reach new nodes.
-    ...MAX_AGES.filter((age) => age < maxAge && (callee.count > 1 || callee.lifecycle)).map((age) =>
+    ...MAX_AGES.filter((age) => age < maxAge && callee.isBalanced).map((age) =>
       set({ maxAge: age }, ['imbalance']),
     ),
   ];
@@ -72,13 +86,13 @@ export function orderChanges(policy: Policy): readonly Change[] {
 function poolChanges(
   connection: PooledConnection,
   { limit }: Policy,
-  { name, connections }: NodeGroup,
+  callee: CallContext['callee'],
   set: Setter,
 ): readonly Change[] {
   const { idle, min, roundTrips, closeOnError, maxIdle, single, streams, keepTrying, loginTimeout } =
     connection;
   const { validateAfter, validationTimeout } = connection;
-  const safe = Math.round(BEFORE_SERVER * (connections?.idle ?? Infinity));
+  const safe = Math.round(BEFORE_SERVER * callee.idle);
   const longer = Math.min(safe, Math.max(IDLE, 10 * idle));
   const kept = single ? 1 : limit.kind === 'pool' ? limit.size : CONNECTIONS_KEPT;
   return [
@@ -89,7 +103,7 @@ function poolChanges(
     maxIdle < Infinity && set({ maxIdle: FACTOR * maxIdle }, ['latency', 'overload']),
     single &&
       streams < Infinity && {
-        ...change.limit(streamsNameOf(name)),
+        ...change.limit(streamsNameOf(callee.name)),
         to: set({ streams: FACTOR * streams }, []).to,
       },
     keepTrying && loginTimeout > LOGIN_TIMEOUT && set({ loginTimeout: LOGIN_TIMEOUT }, ['faults']),
@@ -108,16 +122,3 @@ export const idleOutlasting = (callers: readonly (Partial<Policy> | undefined)[]
       connection && isPooled(connection) && connection.idle < Infinity ? connection.idle / BEFORE_SERVER : 0,
     ),
   );
-
-export const RECONNECT_CHANGES: readonly Change[] = [
-  change.less(['latency', 'faults', 'errors']),
-  change.more(['overload', 'collapse'], { givesUp: 'a prompt return of the sessions' }),
-  change.to('full-jitter(5s, 30s)', ['overload', 'faults', 'collapse'], {
-    from: ['none', 'constant', 'linear', 'exponential', 'capped-exponential'],
-    givesUp: 'a prompt return of some sessions',
-  }),
-];
-
-export const MORE_SLOTS = change.limit(SLOTS);
-export const LONGER_IDLE = change.more(['errors', 'latency']);
-export const LONGER_DRAIN = change.more(['errors', 'latency', 'overload'], { start: '10s' });
