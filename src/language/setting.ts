@@ -97,8 +97,8 @@ export interface Setting {
 
   /** Conditions on the keys beside it, or alternatives of them. If none holds, a value other than the default is an error. */
   readonly appliesWhen?: ParamConditions<Settings> | readonly ParamConditions<Settings>[];
-  /** The other values that are worth trying when an expectation fails. */
-  readonly changes?: readonly Change[];
+  /** The other values that are worth trying when an expectation fails. For a key of a policy, they may depend on the calls. */
+  readonly changes?: readonly Change[] | ((context: never) => readonly Change[]);
   /** For a key of a node group: how a run shows that its default acted. The result then lists it under `Assumed`. */
   readonly evidence?: 'traffic' | 'waiting memory' | 'starts';
   /** What a remedy calls it, as in `the disk sync time of db`. The default is its path. */
@@ -174,6 +174,9 @@ export type DataOf<S extends Settings, Other extends keyof S = never> = Omit<
 
 export const isRequired = (setting: Setting): boolean =>
   setting.default === undefined && setting.optional === undefined && setting.kind !== 'mapping';
+
+export const changesOf = ({ changes = [] }: Setting, context?: object): readonly Change[] =>
+  typeof changes === 'function' ? changes(context as never) : changes;
 
 /** Whether a rule reads the value. */
 export const isRuled = ({ kind, parse }: Setting): boolean => kind === 'custom' && parse === undefined;
