@@ -7,14 +7,13 @@ import type { LimitResult } from '../../src/analysis/results/limit.js';
 import type { CurvePoint } from '../../src/analysis/results/study.js';
 import type { Search } from '../../src/analysis/results/sweep.js';
 import { greatest, sumOf } from '../../src/kernel/collect.js';
-import { curvePanel, type Estimate, type SweptPanel, sweptRow } from './swept-panel.js';
+import { type Estimate, type MetricPanel, metricPanel, type PanelRow, panelRow } from './metric-panel.js';
 import { unitText } from './text.js';
 import { INK, LEVELS, OKABE_ITO, SERIES } from './theme.js';
-import type { Place } from './unmeasured.js';
 import { isUnbounded } from './unmeasured.js';
 
 /** What the panels of one chart share. */
-export type Shared = Pick<SweptPanel, 'xs' | 'x' | 'markers' | 'legend' | 'isScattered'>;
+export type Shared = Pick<MetricPanel, 'xs' | 'x' | 'markers' | 'legend' | 'isScattered'>;
 
 export const HALF = { width: 272, height: 105 };
 const THIRD = { width: 160, height: 110 };
@@ -41,18 +40,24 @@ export const inRowsOf = (columns: number, panels: readonly Spec[]): Spec[] =>
 export function curvePanels(result: Search & Pick<LimitResult, 'hasTimedFaults'>, shared: Shared): Spec[] {
   const { curve = [], parameter, costUnit, slo, deciding = slo } = result;
   if (curve.length === 0) return [];
-  const panel = (heading: string, unit: string, lines: readonly Line[], more: Partial<SweptPanel> = {}) => {
+  const panel = (heading: string, unit: string, lines: readonly Line[], more: Partial<MetricPanel> = {}) => {
     const rows = lines.flatMap(({ name, at }) =>
-      curve.map((point) => {
-        const { value = null, ciLow, ciHigh } = at(point) ?? {};
+      curve.map((point): PanelRow => {
+        const { value = null, ciLow, ciHigh, missing } = at(point) ?? {};
         // A logarithmic scale has no place for an interval that reaches 0.
-        return sweptRow(name, point.number, { value, ciLow: ciLow || value, ciHigh: ciHigh ?? value, unit });
+        const row = panelRow(name, point.number, {
+          value,
+          ciLow: ciLow || value,
+          ciHigh: ciHigh ?? value,
+          unit,
+        });
+        return missing ? { ...row, missing: isUnbounded(missing) ? 'off the scale' : missing } : row;
       }),
     );
     const names = lines.map(({ name }) => name);
     const colors = lines.map(({ color }) => color);
     return rows.some(({ value }) => value !== null)
-      ? curvePanel({
+      ? metricPanel({
           ...shared,
           ...THIRD,
           x: { ...shared.x, axis: { ...(shared.x.axis as Spec), tickCount: 3 } },
@@ -74,16 +79,13 @@ export function curvePanels(result: Search & Pick<LimitResult, 'hasTimedFaults'>
       ? { name: formatQuantile(level), color, at: rowOf('latency', client, level) }
       : [],
   );
-  const places = curve.map(
-    (point): Place => ({ x: point.number, missing: offScale(latencies[1]!.at(point)?.missing) }),
-  );
   const goodput = [
     { name: 'offered', color: INK.line, at: rowOf('offered', WHOLE_SYSTEM) },
     { name: 'succeeded', color: OKABE_ITO.blue, at: totalThroughput },
   ];
   const cost = { name: 'cost', color: OKABE_ITO.blue, at: rowOf(costName(WHOLE_SYSTEM), WHOLE_SYSTEM) };
   return [
-    panel(`Latency of ${client}`, 'ms', latencies, { places }),
+    panel(`Latency of ${client}`, 'ms', latencies, { lead: latencies[1]!.name }),
     costUnit === undefined || parameter.path === 'load'
       ? panel('Goodput', '1/s', goodput, { log: false })
       : panel('Cost', costUnit, [cost], { log: false }),
@@ -92,8 +94,6 @@ export function curvePanels(result: Search & Pick<LimitResult, 'hasTimedFaults'>
     }),
   ].flat();
 }
-
-const offScale = (missing: Place['missing']) => (isUnbounded(missing) ? 'off the scale' : missing);
 
 const rowOf =
   (metric: string, of: string, quantile?: number): Line['at'] =>

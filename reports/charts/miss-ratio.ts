@@ -6,8 +6,8 @@ import type { CacheResult, CacheRow } from '../../src/analysis/results/curves.js
 import { sweptAxis } from './axes.js';
 import { frame, sentences } from './frame.js';
 import { has } from './marks.js';
+import { metricPanel } from './metric-panel.js';
 import { smallMultiples } from './small-multiples.js';
-import { curvePanel } from './swept-panel.js';
 import { SERIES } from './theme.js';
 
 /** The columns of a row that hold one metric. */
@@ -96,7 +96,7 @@ function specOf(result: CacheResult, metric: Metric): Spec {
   const x = sweptAxis(sizes, xTitle, null);
   const labels = JSON.stringify(Object.fromEntries(sizes.map((size) => [size, sizeText(result, size)])));
   const names = distinct(result.rows, 'policy');
-  const body = (names.length > SERIES.length ? smallMultiples : curvePanel)({
+  const body = (names.length > SERIES.length ? smallMultiples : metricPanel)({
     rows,
     names,
     legend: null,

@@ -1,6 +1,6 @@
 /** Draws the bounds of `size` or `limit` over the varied value. Only the values that the search tested have a verdict. */
 
-import type { Spec } from '../../src/analysis/results/chart.js';
+import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import type { MetricResult } from '../../src/analysis/results/result.js';
 import type { CurvePoint } from '../../src/analysis/results/study.js';
@@ -8,15 +8,20 @@ import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
 import { highest, inTimeUnit, isLogAxis, metricsUpTo, sweptAxis, tidy } from './axes.js';
 import { curvePanels, HALF, inRowsOf, type Shared } from './curve-panels.js';
 import { byName } from './frame.js';
-import { type Box, freePlace } from './free-place.js';
 import { group, metricsIn } from './marks.js';
-import { outlinedTextsAt, pixelOn } from './pixels.js';
+import {
+  asDrawn,
+  type Estimate,
+  type MetricPanel,
+  metricPanel,
+  type Plot,
+  panelRow,
+} from './metric-panel.js';
+import { MARK } from './panel-labels.js';
 import { briefReason } from './step-text.js';
 import { parameterTitle } from './sweep-variants.js';
-import { asDrawn, curvePanel, type Estimate, type Plot, type SweptRow, sweptRow } from './swept-panel.js';
 import { brief, briefValue, quantity, short, unitText } from './text.js';
-import { INK, LABEL_SIZE, OKABE_ITO, textWidth, WIDTH } from './theme.js';
-import { bandLabelBoxes } from './unmeasured.js';
+import { INK, OKABE_ITO, WIDTH } from './theme.js';
 
 export const VERDICTS = {
   pass: { label: 'meets the SLO', color: OKABE_ITO.blue, shape: 'circle' },
@@ -66,16 +71,17 @@ export function searchPanels(
   // Beyond an overload, the value of a short run depends only on its length.
   const overload = (isOfLoad && steps.find(({ missing }) => missing === 'growing')?.number) || Infinity;
   const drawn = shown.filter((point) => isTested(point) || point.number < overload);
+  const unlabelled = { ...shared, markers: markers.map(({ x }) => ({ x })) };
   const [deciding, ...others] = criteriaOf(result, shown, metric);
   return [
     criterionPanel(deciding!, drawn, { ...shared, width: WIDTH, height }, result),
     ...inRowsOf(
       2,
       others.map((each) =>
-        criterionPanel(each, drawn, { ...shared, ...HALF, ...(others.length === 1 && { width: WIDTH }) }),
+        criterionPanel(each, drawn, { ...unlabelled, ...HALF, ...(others.length === 1 && { width: WIDTH }) }),
       ),
     ),
-    ...inRowsOf(3, curvePanels(result, shared)),
+    ...inRowsOf(3, curvePanels(result, unlabelled)),
   ];
 }
 
@@ -131,38 +137,13 @@ function criteriaOf(
 }
 
 /** The range of the values that are drawn. Values far beyond the bound would flatten those near it. */
-function rangeOf({ bound, better, unit, text }: Criterion, passing: readonly number[]) {
-  if (better === 'lower')
-    return { low: 0, high: (text && SCALE_MAX * highest([bound, ...passing])) || Infinity };
-  return { low: unit === 'ratio' && bound < 1 ? 1 - SCALE_MAX * (1 - bound) : 0, high: Infinity };
-}
-
-function rowsOf(criterion: Criterion, points: readonly Measured[]) {
-  const { name, unit, at } = criterion;
-  const range = rangeOf(
-    criterion,
-    points.flatMap((each) => (isTested(each) && each.verdict === 'pass' ? (at(each)?.value ?? []) : [])),
+function rangeOf({ bound, better, unit, text, at }: Criterion, points: readonly Measured[]): Span {
+  if (better === 'higher')
+    return [unit === 'ratio' && bound < 1 ? asDrawn(1 - SCALE_MAX * (1 - bound), unit) : 0, Infinity];
+  const passing = points.flatMap((each) =>
+    isTested(each) && each.verdict === 'pass' ? (at(each)?.value ?? []) : [],
   );
-  // One wide interval must not flatten the curve either.
-  const top =
-    2 *
-    highest([
-      criterion.bound,
-      ...points.flatMap((each) => at(each)?.value ?? []).filter((value) => value <= range.high),
-    ]);
-  const place = (value: number) => Math.min(range.high, top || Infinity, Math.max(range.low, value));
-  return points.map((point) => {
-    const { value = null, ciLow, ciHigh, missing } = at(point) ?? {};
-    const isOnScale = value !== null && value >= range.low && value <= range.high;
-    const estimate = isOnScale
-      ? { value, ciLow: place(ciLow ?? value), ciHigh: place(ciHigh ?? value), unit }
-      : undefined;
-    return {
-      ...sweptRow(name, point.number, estimate),
-      ...(isTested(point) && { verdict: VERDICTS[point.verdict].label }),
-      ...(!isOnScale && (missing ? { missing } : value !== null && { missing: 'off the scale' as const })),
-    };
-  });
+  return [0, asDrawn((text && SCALE_MAX * highest([bound, ...passing])) || Infinity, unit)];
 }
 
 /** @param result given for the large panel, which has labels and a legend */
@@ -172,71 +153,69 @@ function criterionPanel(
   shared: Shared & typeof HALF,
   result?: Search,
 ): Spec {
-  const { name, unit, better } = criterion;
-  const { x, width, height } = shared;
-  const bound = asDrawn(criterion.bound, unit);
-  const all = rowsOf(criterion, points);
-  const tested = all.filter(({ verdict }) => verdict !== undefined);
+  const { name, unit, bound, at } = criterion;
+  const label = `SLO: ${(unit === 'ms' ? brief : quantity)(bound, unit)}`;
+  const panel = metricPanel({
+    ...shared,
+    y: (rows) => verticalAxis([...metricsIn(rows), asDrawn(bound, unit)], criterion, shared.height),
+    title: unitText(unit),
+    rows: points.map((point) => {
+      const { theory: _, ...estimate } = at(point) ?? { value: null, ciLow: null, ciHigh: null };
+      return panelRow(name, point.number, { ...estimate, unit });
+    }),
+    range: rangeOf(criterion, points),
+    lead: shared.isScattered ? undefined : name,
+    limits: [{ y: asDrawn(bound, unit), ...(result && { label }) }],
+    annotations: result ? annotationsOf(result) : [],
+    names: [name],
+    colors: [INK.line],
+    marks: (plot) => verdictMarks(criterion, points, plot, result !== undefined),
+  });
+  return {
+    title: { text: name, limit: shared.width },
+    ...panel,
+    resolve: { scale: { color: 'independent', shape: 'independent' } },
+  };
+}
+
+function verdictMarks(
+  criterion: Criterion,
+  points: readonly Measured[],
+  { rows, x, y }: Plot,
+  isLarge: boolean,
+): Spec[] {
+  const bound = asDrawn(criterion.bound, criterion.unit);
+  const tested = points.flatMap((point, i) =>
+    isTested(point) ? { ...rows[i]!, verdict: VERDICTS[point.verdict].label } : [],
+  );
   const placed = tested.filter(
     ({ value, verdict }) =>
       value !== null &&
-      (verdict !== VERDICTS.fail.label || (better === 'lower' ? value >= bound : value <= bound)),
+      (verdict !== VERDICTS.fail.label || (criterion.better === 'lower' ? value >= bound : value <= bound)),
   );
   // A value that fails for another reason, or has no place on the scale, gets its mark above the panel.
   const unplaced = tested.flatMap((row) =>
-    result && !placed.includes(row) ? { x: row.x, verdict: row.verdict! } : [],
+    isLarge && !placed.includes(row) ? { x: row.x, verdict: row.verdict } : [],
   );
-  const y = verticalAxis([...metricsIn(all), bound], criterion, height);
   const kinds = Object.values(VERDICTS).filter(({ label }) =>
     tested.some(({ verdict }) => verdict === label),
   );
+  const labels = kinds.map(({ label }) => label);
   const byVerdict = (channel: 'color' | 'shape') => ({
     ...byName(
       'verdict',
-      kinds.map(({ label }) => label),
+      labels,
       null,
       kinds.map((kind) => kind[channel]),
     ),
-    legend: result ? { title: null, offset: 4 } : null,
+    legend: isLarge ? { title: null, offset: 4 } : null,
   });
   const verdicts = { x, color: byVerdict('color'), shape: byVerdict('shape') };
-  const places = shared.isScattered ? [] : all;
-  const rows = all.map(({ verdict: _, ...row }) => row);
-  const curve = curvePanel({
-    ...shared,
-    y,
-    title: '',
-    rows,
-    places,
-    limits: [{ y: bound }],
-    names: [name],
-    colors: [INK.line],
-    isUnlabelled: true,
-  });
-  const marks = [
+  const layer = [
     ...group(placed, { ...verdicts, y: { ...y, field: 'value' } }, [{ mark: { type: 'point' } }]),
     ...group(unplaced, { ...verdicts, y: { value: -MARK } }, [{ mark: { type: 'point' } }]),
   ];
-  const layer = [
-    { layer: curve.layer! },
-    ...(marks.length > 0 ? [{ layer: marks }] : []),
-    ...(result
-      ? labels(
-          result,
-          all.filter(({ value }) => value !== null),
-          { ...shared, y },
-          bound,
-          bandLabelBoxes(places, x, width, height),
-        )
-      : []),
-  ];
-  return {
-    title: { text: name, limit: width },
-    width,
-    height,
-    layer,
-    resolve: { scale: { color: 'independent', shape: 'independent' } },
-  };
+  return layer.length > 0 ? [{ layer }] : [];
 }
 
 /** A linear axis with room for labels. Shares near 100 % are not drawn from 0, because they would be indistinguishable. */
@@ -260,72 +239,13 @@ function verticalAxis(
   return { ...axis, scale, axis: upToAll };
 }
 
-/** Half the size of a mark and of a line of text, in pixels. */
-const MARK = 6;
-
-const TEXT = 7;
-
-/** Labels the bound, the chosen value and the next cheaper one, where they cover no mark, interval or other label. */
-function labels(
-  result: Search,
-  rows: readonly SweptRow[],
-  { x, y, width, height, markers = [] }: Plot & Shared,
-  bound: number,
-  reserved: readonly Box[],
-): Spec[] {
+/** Labels the chosen value and the next cheaper one. */
+function annotationsOf(result: Search): NonNullable<MetricPanel['annotations']> {
   const { answer, nextCheaper, parameter, unit } = result;
-  const levelOf = (value: number) => height - pixelOn(y, value, height);
-  const around = (left: number, level: number, dx: number, dy = dx): Box => ({
-    x: left - dx,
-    x2: left + dx,
-    y: level - dy,
-    y2: level + dy,
+  return [answer, result.curve && nextCheaper?.verdict !== 'fail' ? null : nextCheaper].flatMap((step) => {
+    if (step?.value == null) return [];
+    const verdict = { pass: 'passes', fail: 'fails', inconclusive: 'is inconclusive' }[step.verdict];
+    const label = `${quantity(step.number, parameter.unit ?? 'count')} ${verdict}: ${short(briefReason(step, result) ?? briefValue(step, unit), 44)}`;
+    return { x: step.number, y: asDrawn(step.value, unit), label };
   });
-  const points = rows.map((row) => ({ row, x: pixelOn(x, row.x, width), y: levelOf(row.value!) }));
-  const ofMarkers = markers
-    .toSorted((a, b) => a.x - b.x)
-    .map(({ x: value, label }, i) => {
-      const length = textWidth(label, LABEL_SIZE);
-      const line = pixelOn(x, value, width);
-      const left = (i === 0 && line > length) || line + length > width ? line - length - 4 : line + 4;
-      return { text: label, x: left, x2: left + length, y: 0, y2: 2 * TEXT };
-    });
-  const taken = [
-    ...reserved,
-    ...ofMarkers,
-    ...markers.map((each) => around(pixelOn(x, each.x, width), height / 2, 2, height / 2)),
-    around(width / 2, levelOf(bound), width / 2, 1),
-    ...points.flatMap(({ row, ...at }) => [
-      around(at.x, at.y, MARK),
-      { x: at.x - 3, x2: at.x + 3, y: levelOf(row.high ?? row.value!), y2: levelOf(row.low ?? row.value!) },
-    ]),
-  ];
-  const place = (text: string, length: number, wanted: (box: Box) => number) => {
-    const box = freePlace({ width: length, height: 2 * TEXT }, { width, height }, taken, points, wanted);
-    taken.push({ ...box, x: box.x - 8, x2: box.x2 + 8 });
-    return { text, x: box.x, y: box.y + TEXT };
-  };
-  const name = `SLO: ${(unit === 'ms' ? brief : quantity)(result.bound, unit)}`;
-  // The label of the bound stays next to its line, and preferably above its left end.
-  const ofBound = place(name, textWidth(name, LABEL_SIZE), (box) => {
-    const offset = box.y + TEXT - levelOf(bound);
-    return 10 * Math.abs(offset) + (offset > 0 ? 30 : 0) + box.x / 50;
-  });
-  const ofValues = [answer, result.curve && nextCheaper?.verdict !== 'fail' ? null : nextCheaper].flatMap(
-    (step) => {
-      const at = points.find(({ row }) => row.x === step?.number);
-      if (step === null || at === undefined) return [];
-      const verdict = { pass: 'passes', fail: 'fails', inconclusive: 'is inconclusive' }[step.verdict];
-      const text = `${quantity(step.number, parameter.unit ?? 'count')} ${verdict}: ${short(briefReason(step, result) ?? briefValue(step, unit), 44)}`;
-      const distance = (box: Box) =>
-        Math.max(0, box.x - at.x, at.x - box.x2) +
-        Math.abs(box.y + TEXT - at.y) +
-        Math.abs((box.x + box.x2) / 2 - at.x) / 20;
-      return [place(text, textWidth(text, LABEL_SIZE, 'bold'), distance)];
-    },
-  );
-  return [
-    ...outlinedTextsAt([ofBound, ...ofMarkers.map(({ text, x }) => ({ text, x, y: TEXT + 1 }))]),
-    ...outlinedTextsAt(ofValues, { fontWeight: 'bold' }),
-  ];
 }

@@ -3,7 +3,7 @@
 import type { Spec } from '../../src/analysis/results/chart.js';
 import { highest, metricsUpTo, valueScale, withReadableTimes } from './axes.js';
 import { curves, group, metricsIn } from './marks.js';
-import type { SweptPanel } from './swept-panel.js';
+import type { MetricPanel } from './metric-panel.js';
 import { shortNames } from './text.js';
 import { INK, OKABE_ITO, WIDTH } from './theme.js';
 
@@ -16,7 +16,7 @@ const NAME_LENGTH = 23;
  * One small panel per curve, with all others in grey behind it on the same scales: E. Tufte, "The Visual Display of
  * Quantitative Information", 1983.
  */
-export function smallMultiples(panel: SweptPanel): Spec {
+export function smallMultiples(panel: MetricPanel): Spec {
   const { rows, names, title, heading, xs, x, limits = [] } = panel;
   const metrics = [...metricsIn(rows), ...limits.map((limit) => limit.y)];
   const y = withReadableTimes(

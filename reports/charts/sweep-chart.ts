@@ -8,6 +8,9 @@ import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { sweptAxis } from './axes.js';
 import { type BarCell, barMarks, barTable } from './bar-table.js';
 import { frame, notDrawn, type Remarks, sentences, stacked } from './frame.js';
+import { group } from './marks.js';
+import { curveWidth, type MetricPanel, metricPanel, type Plot } from './metric-panel.js';
+import { outlinedTextsAt, pixelOn } from './pixels.js';
 import { smallMultiples } from './small-multiples.js';
 import { failureOf, kneeIn, type SweepFinding, standardFinding } from './sweep-finding.js';
 import { failsAt, outcomeText } from './sweep-outcomes.js';
@@ -23,9 +26,8 @@ import {
   sweepView,
   unitOf,
 } from './sweep-view.js';
-import { curvePanel, curveWidth, type SweptPanel } from './swept-panel.js';
 import { capital, counted, listed, unitText, withUnit } from './text.js';
-import { LEVELS, SERIES, WIDTH } from './theme.js';
+import { INK, LABEL_SIZE, LEVELS, SERIES, textWidth, WIDTH } from './theme.js';
 import { unmeasuredText } from './unmeasured.js';
 
 /** The height of all panels together, and the least height of one, which the error rate gets. */
@@ -143,7 +145,7 @@ function curvePanels(view: SweepView, variants: readonly Variant[]): Spec[] {
   return contents.map((content, i) => {
     const isErrors = panels[i]![0] === errors;
     const isLast = i === panels.length - 1;
-    const panel: SweptPanel = {
+    const panel: MetricPanel = {
       ...shared,
       ...content,
       height: isErrors ? HEIGHT_MIN : Math.max(HEIGHT_MIN, Math.round(height)),
@@ -152,7 +154,7 @@ function curvePanels(view: SweepView, variants: readonly Variant[]): Spec[] {
       isUnlabelled: variants.length > 1 && (shared.width === WIDTH ? !isLast : isErrors),
     };
     if (main.curvesBy !== undefined) return facetGrid(view, panels[i]!, panel);
-    return variants.length > SERIES.length ? smallMultiples(panel) : curvePanel(panel);
+    return variants.length > SERIES.length ? smallMultiples(panel) : metricPanel(panel);
   });
 }
 
@@ -191,23 +193,36 @@ function contentOf(view: SweepView, metrics: readonly Metric[], variants: readon
     names: curves.map(({ name }) => name),
     colors: curves.map(({ color }) => color),
     limits: metrics.flatMap(({ at }) => limitsOf(points, at)),
-    places: only?.points.map(({ x, point }) => ({ x, missing: lead.at(point)?.missing })) ?? [],
-    ...(knee && {
-      knee: {
-        x: knee.x,
-        y: knee.y,
-        label: `${levelName(main.percentile!.level)} ${isWhole(axis!) ? 'has doubled' : 'doubles'}`,
-      },
-    }),
+    lead: only && curves[metrics.indexOf(lead)]!.name,
+    marks: (plot: Plot) =>
+      knee
+        ? kneeMarks(
+            {
+              x: knee.x,
+              y: knee.y,
+              label: `${levelName(main.percentile!.level)} ${isWhole(axis!) ? 'has doubled' : 'doubles'}`,
+            },
+            plot,
+          )
+        : [],
   };
 }
 
+function kneeMarks(knee: { x: number; y: number; label: string }, { x, y, width, height }: Plot): Spec[] {
+  const at = { text: knee.label, x: pixelOn(x, knee.x, width), y: height - pixelOn(y, knee.y, height) - 18 };
+  const isLeft = at.x > textWidth(knee.label, LABEL_SIZE);
+  return [
+    ...group([knee], { x, y: { ...y, field: 'y' } }, [{ mark: { type: 'point', style: 'ring' } }]),
+    ...outlinedTextsAt([at], { align: isLeft ? 'right' : 'left', color: INK.soft }),
+  ];
+}
+
 /** Repeats a panel for each facet, side by side. */
-function facetGrid(view: SweepView, metrics: readonly Metric[], panel: SweptPanel): Spec {
+function facetGrid(view: SweepView, metrics: readonly Metric[], panel: MetricPanel): Spec {
   const facets = view.facets.slice(0, FACETS_MAX);
   const columns = facets.length === 4 ? 2 : Math.min(3, facets.length);
   const concat = facets.map(({ name, variants }, i) =>
-    curvePanel({
+    metricPanel({
       ...panel,
       ...contentOf(view, metrics, variants.slice(0, SERIES.length)),
       legend: null,

@@ -7,8 +7,8 @@ import type { SweepPoint } from '../../src/analysis/results/sweep.js';
 import { whenText } from '../follow-up-text.js';
 import { tidy } from './axes.js';
 import type { BarCell } from './bar-table.js';
+import { asDrawn, type Limit, type PanelRow, panelRow } from './metric-panel.js';
 import type { Variant } from './sweep-variants.js';
-import { asDrawn, type Limit, type SweptRow, sweptRow } from './swept-panel.js';
 import { brief, counted, quantity, short } from './text.js';
 import { unmeasuredText } from './unmeasured.js';
 
@@ -99,8 +99,8 @@ export function cellOf(row: Row | undefined, expectations?: readonly Expectation
 }
 
 /** The curve of a variant. Shares are converted to percent. */
-export const curveOf = ({ points, name }: Variant, rowAt: RowAt, series = name): SweptRow[] =>
-  points.map(({ x, point }) => sweptRow(series, x, rowAt(point)));
+export const curveOf = ({ points, name }: Variant, rowAt: RowAt, series = name): PanelRow[] =>
+  points.map(({ x, point }) => panelRow(series, x, rowAt(point)));
 
 /** The distinct bounds on a metric in a sweep, in the unit of {@link curveOf}. */
 export function limitsOf(points: readonly SweepPoint[], rowAt: RowAt): Limit[] {

@@ -3,18 +3,20 @@
  * theoretical curves, and bounds. Each curve is labelled at its end, unless the names are so long that they need a legend.
  */
 
-import type { Spec } from '../../src/analysis/results/chart.js';
+import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import type { Row as ResultRow } from '../../src/analysis/results/result.js';
 import { highest, metricsUpTo, spreadsWidely, tidy, valueScale, withReadableTimes } from './axes.js';
 import { byName } from './frame.js';
 import { curves, dots, group, metricsIn, type Row } from './marks.js';
+import { panelLabels } from './panel-labels.js';
 import { dodged, outlinedTextsAt, pixelOn } from './pixels.js';
-import { INK, LABEL_SIZE, SERIES, textWidth, WIDTH, widestOf } from './theme.js';
-import { type Place, unmeasuredBands } from './unmeasured.js';
+import { LABEL_SIZE, SERIES, textWidth, WIDTH, widestOf } from './theme.js';
+import { bandLabelBoxes, type Place, unmeasuredBands } from './unmeasured.js';
 
-export type SweptRow = Row & {
+export type PanelRow = Row & {
   readonly series: string;
   readonly x: number;
+  readonly missing?: NonNullable<Place['missing']>;
   readonly value: number | null;
   /** Whether the point is drawn hollow, which indicates that servers were saturated. */
   readonly hollow?: boolean;
@@ -26,15 +28,23 @@ export type Estimate = Pick<ResultRow, 'value' | 'ciLow' | 'ciHigh' | 'missing' 
 export const asDrawn = (value: number, unit: string): number => (unit === 'ratio' ? 100 * value : value);
 
 /** The point of a curve at `x`. Without a value, it is a gap. */
-export function sweptRow(
+export function panelRow(
   series: string,
   x: number,
   estimate?: Estimate & { readonly unit: string },
-): SweptRow {
+): PanelRow {
   const drawn = (each?: number | null) =>
     estimate?.value == null || each == null ? null : asDrawn(each, estimate.unit);
-  const { value, ciLow, ciHigh, theory } = estimate ?? {};
-  return { series, x, value: drawn(value), low: drawn(ciLow), high: drawn(ciHigh), theory: drawn(theory) };
+  const { value, ciLow, ciHigh, theory, missing } = estimate ?? {};
+  return {
+    series,
+    x,
+    value: drawn(value),
+    low: drawn(ciLow),
+    high: drawn(ciHigh),
+    theory: drawn(theory),
+    ...(missing && { missing }),
+  };
 }
 
 /** A bound on the metric of a panel. */
@@ -43,8 +53,8 @@ export type Limit = Spec & {
   readonly label?: string;
 };
 
-export interface SweptPanel {
-  readonly rows: readonly SweptRow[];
+export interface MetricPanel {
+  readonly rows: readonly PanelRow[];
   /** Names of the series, in the order of colours. */
   readonly names: readonly string[];
   readonly colors?: readonly string[];
@@ -69,14 +79,27 @@ export interface SweptPanel {
   /** The axis of these values. */
   readonly x: Spec;
   /** Replaces the axis that is computed from `rows`. */
-  readonly y?: Spec;
+  readonly y?: (rows: readonly PanelRow[]) => Spec;
   /** Values of the parameter that get a vertical line. */
-  readonly markers?: readonly { readonly x: number; readonly label: string }[];
+  readonly markers?: readonly { readonly x: number; readonly label?: string }[];
   readonly limits?: readonly Limit[];
-  /** The point at which the metric has doubled. */
-  readonly knee?: { readonly x: number; readonly y: number; readonly label: string };
-  /** The swept values, each with the reason why the metric was not measured there. */
-  readonly places?: readonly Place[];
+  /** Points that get a label, unless they are off the scale. */
+  readonly annotations?: readonly { readonly x: number; readonly y: number; readonly label: string }[];
+  /** Values outside this range are off the scale. */
+  readonly range?: Span;
+  /** The series whose missing values are shaded and explained. */
+  readonly lead?: string | undefined;
+  /** Draws the caller's own marks, above the curves and below the labels. */
+  readonly marks?: (plot: Plot) => Spec[];
+}
+
+/** The axes of a panel, its size in pixels, and its rows as they are drawn. */
+export interface Plot {
+  readonly rows: readonly PanelRow[];
+  readonly x: Spec;
+  readonly y: Spec;
+  readonly width: number;
+  readonly height: number;
 }
 
 const SHAPES = ['circle', 'square', 'triangle-up', 'diamond', 'cross', 'triangle-down', 'triangle-right'];
@@ -96,38 +119,33 @@ function labelRoom(names: readonly string[], legend: string | null): number {
 export const curveWidth = (names: readonly string[], legend: string | null): number =>
   WIDTH - labelRoom(names, legend);
 
-export function curvePanel(panel: SweptPanel): Spec {
-  const {
-    rows,
-    names,
-    legend,
-    xs,
-    x,
-    heading,
-    height,
-    limits = [],
-    width = curveWidth(names, legend),
-  } = panel;
-  const y = panel.y ?? withReadableTimes(verticalAxis(panel));
+export function metricPanel(given: MetricPanel): Spec {
+  const panel = withinRange(given);
+  const { rows, names, legend, xs, x, heading, height, limits = [] } = panel;
+  const width = panel.width ?? curveWidth(names, legend);
+  const y = panel.y?.(rows) ?? withReadableTimes(verticalAxis(panel));
+  const plot = { rows, x, y, width, height };
+  const places = rows.filter(({ series }) => series === panel.lead);
   const isLabelled = !panel.hasLegend && labelRoom(names, legend) > 0;
   const byNames = (range: readonly string[] | undefined) => ({
     ...byName('series', names, legend, range),
-    ...(panel.markers && {
-      legend: {
-        title: null,
-        offset: 4,
-        columns: widestOf(names) > width / 4 ? 1 : 3,
-        symbolSize: 60,
-        labelLimit: width + 10,
-      },
-    }),
+    ...(panel.markers &&
+      panel.hasLegend && {
+        legend: {
+          title: null,
+          offset: 4,
+          columns: widestOf(names) > width / 4 ? 1 : 3,
+          symbolSize: 60,
+          labelLimit: width + 10,
+        },
+      }),
     ...((isLabelled || panel.isUnlabelled) && { legend: null }),
   });
   const encoding = { x, y, color: byNames(panel.colors), shape: byNames(SHAPES) };
   const size = xs.length > 60 || panel.markers ? 14 : 44;
   const hollow = rows.filter((row) => row.hollow === true && row.value !== null);
   const layer = [
-    ...unmeasuredBands(panel.places ?? [], x, width, height),
+    ...unmeasuredBands(places, x, width, height),
     ...group(panel.markers ?? [], { x }, [{ mark: { type: 'rule', style: 'helper' } }]),
     // Use dots if there is only one x value, because a line would be invisible.
     ...(xs.length === 1 || panel.isScattered
@@ -136,14 +154,35 @@ export function curvePanel(panel: SweptPanel): Spec {
     ...group(hollow, { x, y: { ...y, field: 'value' } }, [
       { mark: { type: 'point', size: size / 4, color: 'white' } },
     ]),
-    ...limitLines(limits, rows, { x, y, width, height }),
-    ...kneeMarks(panel, { x, y, width, height }),
-    ...(isLabelled && !panel.isUnlabelled ? curveLabels(panel, { x, y, width, height }) : []),
+    ...group(limits, { y: { ...y, field: 'y' } }, [{ mark: { type: 'rule', style: 'bound' } }]),
+    ...(panel.marks?.(plot) ?? []),
+    ...(panel.range
+      ? panelLabels(panel, plot, bandLabelBoxes(places, x, width, height))
+      : limitLabels(limits, plot)),
+    ...(isLabelled && !panel.isUnlabelled ? curveLabels(panel, plot) : []),
   ];
   return { ...(heading !== undefined && { title: heading }), width, height, layer };
 }
 
-function verticalAxis({ rows, limits = [], title, log, height }: SweptPanel): Spec {
+/** Turns the values outside the range into gaps, and cuts the intervals at its ends. */
+function withinRange(panel: MetricPanel): MetricPanel {
+  const { rows, range, limits = [], annotations = [] } = panel;
+  if (range === undefined) return panel;
+  const isWithin = (value: number | null): value is number =>
+    value !== null && value >= range[0] && value <= range[1];
+  // One wide interval must not flatten the curve either.
+  const top = 2 * highest([...limits.map(({ y }) => y), ...rows.map(({ value }) => value).filter(isWithin)]);
+  const cut = (value: number) => Math.min(range[1], top || Infinity, Math.max(range[0], value));
+  const drawn = rows.map((row): PanelRow => {
+    if (row.value === null) return row;
+    if (!isWithin(row.value)) return { missing: 'off the scale', ...row, value: null, low: null, high: null };
+    const { missing: _, ...rest } = row;
+    return { ...rest, low: cut(row.low ?? row.value), high: cut(row.high ?? row.value) };
+  });
+  return { ...panel, rows: drawn, annotations: annotations.filter(({ y }) => isWithin(y)) };
+}
+
+function verticalAxis({ rows, limits = [], title, log, height }: MetricPanel): Spec {
   const metrics = [...metricsIn(rows), ...limits.map((limit) => limit.y)];
   if ((log ?? spreadsWidely(metrics)) && highest(metrics) > 0) return valueScale(metrics, title, true);
   // The room at the top is for the label of a bound.
@@ -153,20 +192,8 @@ function verticalAxis({ rows, limits = [], title, log, height }: SweptPanel): Sp
   return { ...axis, scale, axis: { ...(axis.axis as Spec), tickCount: height < 120 ? 3 : 5 } };
 }
 
-/** The axes of a panel and its size in pixels. */
-export interface Plot {
-  readonly x: Spec;
-  readonly y: Spec;
-  readonly width: number;
-  readonly height: number;
-}
-
-/** Draws bounds as dashed lines. Each label goes at the end of the line that is further from the data. */
-function limitLines(
-  limits: readonly Limit[],
-  rows: readonly { readonly x: number; readonly value: number | null }[],
-  { x, y, width, height }: Plot,
-): Spec[] {
+/** Each label goes at the end of the line that is further from the data. */
+function limitLabels(limits: readonly Limit[], { rows, x, y, width, height }: Plot): Spec[] {
   const labels = limits.flatMap(({ y: bound, label }) => {
     if (label === undefined) return [];
     const level = pixelOn(y, bound, height);
@@ -180,25 +207,12 @@ function limitLines(
     const right = width - 4 - length;
     return { text: label, x: tidy(clearance(right) > clearance(4) ? right : 4), y: height - level - 9 };
   });
-  return [
-    ...group(limits, { y: { ...y, field: 'y' } }, [{ mark: { type: 'rule', style: 'bound' } }]),
-    ...outlinedTextsAt(dodged(labels, height)),
-  ];
-}
-
-function kneeMarks({ knee }: SweptPanel, { x, y, width, height }: Plot): Spec[] {
-  if (knee === undefined) return [];
-  const at = { text: knee.label, x: pixelOn(x, knee.x, width), y: height - pixelOn(y, knee.y, height) - 18 };
-  const isLeft = at.x > textWidth(knee.label, LABEL_SIZE);
-  return [
-    ...group([knee], { x, y: { ...y, field: 'y' } }, [{ mark: { type: 'point', style: 'ring' } }]),
-    ...outlinedTextsAt([at], { align: isLeft ? 'right' : 'left', color: INK.soft }),
-  ];
+  return outlinedTextsAt(dodged(labels, height));
 }
 
 /** Names each curve beside its last point. */
 function curveLabels(
-  { rows, names, legend, colors = SERIES }: SweptPanel,
+  { rows, names, legend, colors = SERIES }: MetricPanel,
   { x, y, width, height }: Plot,
 ): Spec[] {
   const labels = names.flatMap((name, i) => {

@@ -1,0 +1,77 @@
+/** Places the labels inside a panel of a metric, where they cover no point, interval, line or other label. */
+
+import type { Spec } from '../../src/analysis/results/chart.js';
+import { type Box, freePlace } from './free-place.js';
+import type { MetricPanel, Plot } from './metric-panel.js';
+import { outlinedTextsAt, pixelOn } from './pixels.js';
+import { LABEL_SIZE, textWidth } from './theme.js';
+
+/** Half the size of a mark and of a line of text, in pixels. */
+export const MARK = 6;
+const TEXT = 7;
+
+/** Labels the markers, the bounds and the annotated points. `reserved` is the space that other labels take. */
+export function panelLabels(
+  { markers = [], limits = [], annotations = [] }: MetricPanel,
+  { rows, x, y, width, height }: Plot,
+  reserved: readonly Box[],
+): Spec[] {
+  const levelOf = (value: number) => height - pixelOn(y, value, height);
+  const points = rows.flatMap((row) =>
+    row.value === null ? [] : { row, x: pixelOn(x, row.x, width), y: levelOf(row.value) },
+  );
+  const ofMarkers = markers
+    .toSorted((a, b) => a.x - b.x)
+    .flatMap(({ x: value, label }, i) => {
+      if (label === undefined) return [];
+      const length = textWidth(label, LABEL_SIZE);
+      const line = pixelOn(x, value, width);
+      const left = (i === 0 && line > length) || line + length > width ? line - length - 4 : line + 4;
+      return { text: label, x: left, x2: left + length, y: 0, y2: 2 * TEXT };
+    });
+  const taken = [
+    ...reserved,
+    ...ofMarkers,
+    ...markers.map((each) => around(pixelOn(x, each.x, width), height / 2, 2, height / 2)),
+    ...limits.map((each) => around(width / 2, levelOf(each.y), width / 2, 1)),
+    ...points.flatMap(({ row, ...at }) => [
+      around(at.x, at.y, MARK),
+      { x: at.x - 3, x2: at.x + 3, y: levelOf(row.high ?? row.value!), y2: levelOf(row.low ?? row.value!) },
+    ]),
+  ];
+  const place = (text: string, length: number, distance: (box: Box) => number) => {
+    const box = freePlace({ width: length, height: 2 * TEXT }, { width, height }, taken, points, distance);
+    taken.push({ ...box, x: box.x - 8, x2: box.x2 + 8 });
+    return { text, x: box.x, y: box.y + TEXT };
+  };
+  const ofLimits = limits.flatMap(({ y: bound, label }) =>
+    label === undefined ? [] : place(label, textWidth(label, LABEL_SIZE), fromLine(levelOf(bound))),
+  );
+  const ofPoints = annotations.map(({ label, ...at }) =>
+    place(label, textWidth(label, LABEL_SIZE, 'bold'), fromPoint(pixelOn(x, at.x, width), levelOf(at.y))),
+  );
+  return [
+    ...outlinedTextsAt([...ofLimits, ...ofMarkers.map(({ text, x }) => ({ text, x, y: TEXT + 1 }))]),
+    ...outlinedTextsAt(ofPoints, { fontWeight: 'bold' }),
+  ];
+}
+
+const around = (x: number, y: number, dx: number, dy = dx): Box => ({
+  x: x - dx,
+  x2: x + dx,
+  y: y - dy,
+  y2: y + dy,
+});
+
+/** The label of a bound stays next to its line, and preferably above its left end. */
+const fromLine =
+  (level: number) =>
+  (box: Box): number => {
+    const offset = box.y + TEXT - level;
+    return 10 * Math.abs(offset) + (offset > 0 ? 30 : 0) + box.x / 50;
+  };
+
+const fromPoint =
+  (x: number, y: number) =>
+  (box: Box): number =>
+    Math.max(0, box.x - x, x - box.x2) + Math.abs(box.y + TEXT - y) + Math.abs((box.x + box.x2) / 2 - x) / 20;
