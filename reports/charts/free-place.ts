@@ -36,7 +36,8 @@ export function freePlace(
   const boxAt = (x: number, y: number) => ({ x, x2: x + label.width, y, y2: y + label.height });
   let best = { box: boxAt(STEP, 0), cost: Infinity };
   for (let y = 0; y + label.height < panel.height; y += STEP)
-    for (let x = STEP; x + label.width < panel.width; x += STEP) {
+    // A label that is wider than the panel still gets the best height.
+    for (let x = STEP; x === STEP || x + label.width < panel.width; x += STEP) {
       const box = boxAt(x, y);
       let cost = distance(box);
       if (cost >= best.cost) continue;

@@ -156,9 +156,7 @@ export function metricPanel(given: MetricPanel): Spec {
     ]),
     ...group(limits, { y: { ...y, field: 'y' } }, [{ mark: { type: 'rule', style: 'bound' } }]),
     ...(panel.marks?.(plot) ?? []),
-    ...(panel.range
-      ? panelLabels(panel, plot, bandLabelBoxes(places, x, width, height))
-      : limitLabels(limits, plot)),
+    ...panelLabels(panel, plot, bandLabelBoxes(places, x, width, height)),
     ...(isLabelled && !panel.isUnlabelled ? curveLabels(panel, plot) : []),
   ];
   return { ...(heading !== undefined && { title: heading }), width, height, layer };
@@ -190,24 +188,6 @@ function verticalAxis({ rows, limits = [], title, log, height }: MetricPanel): S
   const [, top] = (axis.scale as { domain: number[] }).domain;
   const scale = { domain: [tidy(-highest(metrics.map((value) => -value))) || 0, top!], nice: false };
   return { ...axis, scale, axis: { ...(axis.axis as Spec), tickCount: height < 120 ? 3 : 5 } };
-}
-
-/** Each label goes at the end of the line that is further from the data. */
-function limitLabels(limits: readonly Limit[], { rows, x, y, width, height }: Plot): Spec[] {
-  const labels = limits.flatMap(({ y: bound, label }) => {
-    if (label === undefined) return [];
-    const level = pixelOn(y, bound, height);
-    const length = textWidth(label, LABEL_SIZE);
-    const clearance = (left: number) =>
-      rows.reduce((least, row) => {
-        const isNear =
-          row.value !== null && Math.abs(pixelOn(x, row.x, width) - left - length / 2) < length / 2 + 30;
-        return isNear ? Math.min(least, Math.abs(pixelOn(y, row.value, height) - level - 9)) : least;
-      }, 25);
-    const right = width - 4 - length;
-    return { text: label, x: tidy(clearance(right) > clearance(4) ? right : 4), y: height - level - 9 };
-  });
-  return outlinedTextsAt(dodged(labels, height));
 }
 
 /** Names each curve beside its last point. */

@@ -34,6 +34,7 @@ export function panelLabels(
     ...ofMarkers,
     ...markers.map((each) => around(pixelOn(x, each.x, width), height / 2, 2, height / 2)),
     ...limits.map((each) => around(width / 2, levelOf(each.y), width / 2, 1)),
+    ...annotations.map((each) => around(pixelOn(x, each.x, width), levelOf(each.y), MARK)),
     ...points.flatMap(({ row, ...at }) => [
       around(at.x, at.y, MARK),
       { x: at.x - 3, x2: at.x + 3, y: levelOf(row.high ?? row.value!), y2: levelOf(row.low ?? row.value!) },

@@ -10,7 +10,6 @@ import { type BarCell, barMarks, barTable } from './bar-table.js';
 import { frame, notDrawn, type Remarks, sentences, stacked } from './frame.js';
 import { group } from './marks.js';
 import { curveWidth, type MetricPanel, metricPanel, type Plot } from './metric-panel.js';
-import { outlinedTextsAt, pixelOn } from './pixels.js';
 import { smallMultiples } from './small-multiples.js';
 import { failureOf, kneeIn, type SweepFinding, standardFinding } from './sweep-finding.js';
 import { failsAt, outcomeText } from './sweep-outcomes.js';
@@ -27,7 +26,7 @@ import {
   unitOf,
 } from './sweep-view.js';
 import { capital, counted, listed, unitText, withUnit } from './text.js';
-import { INK, LABEL_SIZE, LEVELS, SERIES, textWidth, WIDTH } from './theme.js';
+import { LEVELS, SERIES, WIDTH } from './theme.js';
 import { unmeasuredText } from './unmeasured.js';
 
 /** The height of all panels together, and the least height of one, which the error rate gets. */
@@ -182,6 +181,8 @@ function contentOf(view: SweepView, metrics: readonly Metric[], variants: readon
   const latency = only && first.percentile?.latency;
   const lead = metrics.find(({ percentile }) => percentile?.level === main.percentile?.level) ?? first;
   const knee = lead === main ? kneeIn(view) : undefined;
+  const verb = isWhole(axis!) ? 'has doubled' : 'doubles';
+  const knees = knee ? [{ x: knee.x, y: knee.y, label: `${levelName(main.percentile!.level)} ${verb}` }] : [];
   return {
     ...(panels.filter(([metric]) => !metric!.isBar).length === 1
       ? { title: withUnit(latency ?? first.name, unit) }
@@ -194,27 +195,10 @@ function contentOf(view: SweepView, metrics: readonly Metric[], variants: readon
     colors: curves.map(({ color }) => color),
     limits: metrics.flatMap(({ at }) => limitsOf(points, at)),
     lead: only && curves[metrics.indexOf(lead)]!.name,
-    marks: (plot: Plot) =>
-      knee
-        ? kneeMarks(
-            {
-              x: knee.x,
-              y: knee.y,
-              label: `${levelName(main.percentile!.level)} ${isWhole(axis!) ? 'has doubled' : 'doubles'}`,
-            },
-            plot,
-          )
-        : [],
+    annotations: knees,
+    marks: ({ x, y }: Plot) =>
+      group(knees, { x, y: { ...y, field: 'y' } }, [{ mark: { type: 'point', style: 'ring' } }]),
   };
-}
-
-function kneeMarks(knee: { x: number; y: number; label: string }, { x, y, width, height }: Plot): Spec[] {
-  const at = { text: knee.label, x: pixelOn(x, knee.x, width), y: height - pixelOn(y, knee.y, height) - 18 };
-  const isLeft = at.x > textWidth(knee.label, LABEL_SIZE);
-  return [
-    ...group([knee], { x, y: { ...y, field: 'y' } }, [{ mark: { type: 'point', style: 'ring' } }]),
-    ...outlinedTextsAt([at], { align: isLeft ? 'right' : 'left', color: INK.soft }),
-  ];
 }
 
 /** Repeats a panel for each facet, side by side. */
