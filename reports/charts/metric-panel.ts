@@ -5,7 +5,7 @@
 
 import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import type { Row as ResultRow } from '../../src/analysis/results/result.js';
-import { highest, metricsUpTo, spreadsWidely, tidy, valueScale, withReadableTimes } from './axes.js';
+import { highest, spreadsWidely, tidy, valueScale, withReadableTimes } from './axes.js';
 import { byName } from './frame.js';
 import { curves, dots, group, metricsIn, type Row } from './marks.js';
 import { panelLabels } from './panel-labels.js';
@@ -63,6 +63,8 @@ export interface MetricPanel {
   /** Title of the vertical axis, with the unit. */
   readonly title: string;
   readonly log?: boolean;
+  /** Set if the values are shares, which have 100 % as their natural end. */
+  readonly isShare?: boolean;
   /** Heading of the panel, if there are several. */
   readonly heading?: string;
   readonly height: number;
@@ -78,8 +80,6 @@ export interface MetricPanel {
   readonly xs: readonly number[];
   /** The axis of these values. */
   readonly x: Spec;
-  /** Replaces the axis that is computed from `rows`. */
-  readonly y?: (rows: readonly PanelRow[]) => Spec;
   /** Values of the parameter that get a vertical line. */
   readonly markers?: readonly { readonly x: number; readonly label?: string }[];
   readonly limits?: readonly Limit[];
@@ -123,7 +123,7 @@ export function metricPanel(given: MetricPanel): Spec {
   const panel = withinRange(given);
   const { rows, names, legend, xs, x, heading, height, limits = [] } = panel;
   const width = panel.width ?? curveWidth(names, legend);
-  const y = panel.y?.(rows) ?? withReadableTimes(verticalAxis(panel));
+  const y = withReadableTimes(verticalAxis(panel));
   const plot = { rows, x, y, width, height };
   const places = rows.filter(({ series }) => series === panel.lead);
   const isLabelled = !panel.hasLegend && labelRoom(names, legend) > 0;
@@ -180,14 +180,32 @@ function withinRange(panel: MetricPanel): MetricPanel {
   return { ...panel, rows: drawn, annotations: annotations.filter(({ y }) => isWithin(y)) };
 }
 
-function verticalAxis({ rows, limits = [], title, log, height }: MetricPanel): Spec {
-  const metrics = [...metricsIn(rows), ...limits.map((limit) => limit.y)];
-  if ((log ?? spreadsWidely(metrics)) && highest(metrics) > 0) return valueScale(metrics, title, true);
-  // The room at the top is for the label of a bound.
-  const axis = metricsUpTo(highest(metrics), title, 1 + (limits.length > 0 ? 20 : 10) / height);
-  const [, top] = (axis.scale as { domain: number[] }).domain;
-  const scale = { domain: [tidy(-highest(metrics.map((value) => -value))) || 0, top!], nice: false };
-  return { ...axis, scale, axis: { ...(axis.axis as Spec), tickCount: height < 120 ? 3 : 5 } };
+function verticalAxis({ rows, limits = [], markers = [], title, log, isShare, height }: MetricPanel): Spec {
+  const metrics = [...metricsIn(rows), ...limits.map(({ y }) => y)];
+  const most = highest(metrics);
+  if ((log ?? spreadsWidely(metrics)) && most > 0) return valueScale(metrics, title, true);
+  // The room at the top, in pixels, is for the labels of markers and bounds.
+  const room = markers.some(({ label }) => label) ? 45 : limits.length > 0 ? 20 : 10;
+  const isCapped = isShare && most <= 100;
+  // Shares near 100 % are not drawn from 0, because they would be indistinguishable.
+  const isZoomed = isCapped && limits.length > 0 && limits.every(({ y }) => y >= 90);
+  const gap = highest(metrics.map((value) => 100 - value)) || 1;
+  const domain = isZoomed
+    ? [Math.max(0, 100 - 1.25 * gap), 100 + (room / height) * Math.min(100, 1.25 * gap)]
+    : [-highest(metrics.map((value) => -value)) || 0, (1 + room / height) * most || 1];
+  return {
+    type: 'quantitative',
+    scale: {
+      domain: domain.map((end) => tidy(end, isZoomed ? 10 : 6)),
+      nice: false,
+      ...(isZoomed && { zero: false }),
+    },
+    axis: {
+      title,
+      tickCount: height < 120 ? 3 : 5,
+      ...(isCapped && domain[1]! > 100 && { labelExpr: "datum.value > 100 ? '' : datum.label" }),
+    },
+  };
 }
 
 /** Names each curve beside its last point. */

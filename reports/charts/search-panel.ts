@@ -5,10 +5,10 @@ import type { LimitResult } from '../../src/analysis/results/limit.js';
 import type { MetricResult } from '../../src/analysis/results/result.js';
 import type { CurvePoint } from '../../src/analysis/results/study.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
-import { highest, inTimeUnit, isLogAxis, metricsUpTo, sweptAxis, tidy } from './axes.js';
+import { highest, isLogAxis, metricsUpTo, sweptAxis } from './axes.js';
 import { curvePanels, HALF, inRowsOf, type Shared } from './curve-panels.js';
 import { byName } from './frame.js';
-import { group, metricsIn } from './marks.js';
+import { group } from './marks.js';
 import {
   asDrawn,
   type Estimate,
@@ -157,8 +157,9 @@ function criterionPanel(
   const label = `SLO: ${(unit === 'ms' ? brief : quantity)(bound, unit)}`;
   const panel = metricPanel({
     ...shared,
-    y: (rows) => verticalAxis([...metricsIn(rows), asDrawn(bound, unit)], criterion, shared.height),
     title: unitText(unit),
+    log: false,
+    isShare: unit === 'ratio',
     rows: points.map((point) => {
       const { theory: _, ...estimate } = at(point) ?? { value: null, ciLow: null, ciHigh: null };
       return panelRow(name, point.number, { ...estimate, unit });
@@ -216,27 +217,6 @@ function verdictMarks(
     ...group(unplaced, { ...verdicts, y: { value: -MARK } }, [{ mark: { type: 'point' } }]),
   ];
   return layer.length > 0 ? [{ layer }] : [];
-}
-
-/** A linear axis with room for labels. Shares near 100 % are not drawn from 0, because they would be indistinguishable. */
-function verticalAxis(
-  values: readonly number[],
-  { unit, bound }: Pick<Search, 'unit' | 'bound'>,
-  height: number,
-): Spec {
-  const title = unitText(unit);
-  const axis = metricsUpTo(highest(values), title, 1 + 45 / height);
-  if (unit === 'ms') return inTimeUnit(axis);
-  if (unit !== 'ratio') return axis;
-  const upToAll = { title, tickCount: 5, labelExpr: "datum.value > 100 ? '' : datum.label" };
-  if (bound < 0.9) return { ...axis, axis: upToAll };
-  const gap = highest(values.map((value) => 100 - value)) || 1;
-  const scale = {
-    domain: [tidy(Math.max(0, 100 - 1.25 * gap)), tidy(100 + (40 / height) * gap)],
-    nice: false,
-    zero: false,
-  };
-  return { ...axis, scale, axis: upToAll };
 }
 
 /** Labels the chosen value and the next cheaper one. */

@@ -190,6 +190,7 @@ function contentOf(view: SweepView, metrics: readonly Metric[], variants: readon
           title: unit === 'count' ? 'value' : unitText(unit),
           heading: latency ? capital(latency) : headingOf(first),
         }),
+    isShare: unit === 'ratio',
     rows: curves.flatMap(({ rows }) => rows),
     names: curves.map(({ name }) => name),
     colors: curves.map(({ color }) => color),
