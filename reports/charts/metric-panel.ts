@@ -8,7 +8,7 @@ import type { Row as ResultRow } from '../../src/analysis/results/result.js';
 import { highest, spreadsWidely, tidy, valueScale, withReadableTimes } from './axes.js';
 import { byName } from './frame.js';
 import { curves, dots, group, metricsIn, type Row } from './marks.js';
-import { panelLabels } from './panel-labels.js';
+import { type Labelled, type Plot, panelLabels } from './panel-labels.js';
 import { dodged, outlinedTextsAt, pixelOn } from './pixels.js';
 import { LABEL_SIZE, SERIES, textWidth, WIDTH, widestOf } from './theme.js';
 import { bandLabelBoxes, type Place, unmeasuredBands } from './unmeasured.js';
@@ -47,13 +47,7 @@ export function panelRow(
   };
 }
 
-/** A bound on the metric of a panel. */
-export type Limit = Spec & {
-  readonly y: number;
-  readonly label?: string;
-};
-
-export interface MetricPanel {
+export interface MetricPanel extends Labelled {
   readonly rows: readonly PanelRow[];
   /** Names of the series, in the order of colours. */
   readonly names: readonly string[];
@@ -80,26 +74,12 @@ export interface MetricPanel {
   readonly xs: readonly number[];
   /** The axis of these values. */
   readonly x: Spec;
-  /** Values of the parameter that get a vertical line. */
-  readonly markers?: readonly { readonly x: number; readonly label?: string }[];
-  readonly limits?: readonly Limit[];
-  /** Points that get a label, unless they are off the scale. */
-  readonly annotations?: readonly { readonly x: number; readonly y: number; readonly label: string }[];
   /** Values outside this range are off the scale. */
   readonly range?: Span;
   /** The series whose missing values are shaded and explained. */
   readonly lead?: string | undefined;
   /** Draws the caller's own marks, above the curves and below the labels. */
   readonly marks?: (plot: Plot) => Spec[];
-}
-
-/** The axes of a panel, its size in pixels, and its rows as they are drawn. */
-export interface Plot {
-  readonly rows: readonly PanelRow[];
-  readonly x: Spec;
-  readonly y: Spec;
-  readonly width: number;
-  readonly height: number;
 }
 
 const SHAPES = ['circle', 'square', 'triangle-up', 'diamond', 'cross', 'triangle-down', 'triangle-right'];

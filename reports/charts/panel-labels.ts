@@ -2,9 +2,32 @@
 
 import type { Spec } from '../../src/analysis/results/chart.js';
 import { type Box, freePlace } from './free-place.js';
-import type { MetricPanel, Plot } from './metric-panel.js';
+import type { Row } from './marks.js';
 import { outlinedTextsAt, pixelOn } from './pixels.js';
 import { LABEL_SIZE, textWidth } from './theme.js';
+
+/** A bound on the metric of a panel. */
+export type Limit = Spec & {
+  readonly y: number;
+  readonly label?: string;
+};
+
+export interface Labelled {
+  /** Values of the parameter that get a vertical line. */
+  readonly markers?: readonly { readonly x: number; readonly label?: string }[];
+  readonly limits?: readonly Limit[];
+  /** Points that get a label, unless they are off the scale. */
+  readonly annotations?: readonly { readonly x: number; readonly y: number; readonly label: string }[];
+}
+
+/** The axes of a panel, its size in pixels, and its rows as they are drawn. */
+export interface Plot {
+  readonly rows: readonly (Row & { readonly x: number; readonly value: number | null })[];
+  readonly x: Spec;
+  readonly y: Spec;
+  readonly width: number;
+  readonly height: number;
+}
 
 /** Half the size of a mark and of a line of text, in pixels. */
 export const MARK = 6;
@@ -12,7 +35,7 @@ const TEXT = 7;
 
 /** Labels the markers, the bounds and the annotated points. `reserved` is the space that other labels take. */
 export function panelLabels(
-  { markers = [], limits = [], annotations = [] }: MetricPanel,
+  { markers = [], limits = [], annotations = [] }: Labelled,
   { rows, x, y, width, height }: Plot,
   reserved: readonly Box[],
 ): Spec[] {

@@ -9,15 +9,8 @@ import { highest, isLogAxis, metricsUpTo, sweptAxis } from './axes.js';
 import { curvePanels, HALF, inRowsOf, type Shared } from './curve-panels.js';
 import { byName } from './frame.js';
 import { group } from './marks.js';
-import {
-  asDrawn,
-  type Estimate,
-  type MetricPanel,
-  metricPanel,
-  type Plot,
-  panelRow,
-} from './metric-panel.js';
-import { MARK } from './panel-labels.js';
+import { asDrawn, type Estimate, metricPanel, panelRow } from './metric-panel.js';
+import { type Labelled, MARK, type Plot } from './panel-labels.js';
 import { briefReason } from './step-text.js';
 import { parameterTitle } from './sweep-variants.js';
 import { brief, briefValue, quantity, short, unitText } from './text.js';
@@ -220,7 +213,7 @@ function verdictMarks(
 }
 
 /** Labels the chosen value and the next cheaper one. */
-function annotationsOf(result: Search): NonNullable<MetricPanel['annotations']> {
+function annotationsOf(result: Search): NonNullable<Labelled['annotations']> {
   const { answer, nextCheaper, parameter, unit } = result;
   return [answer, result.curve && nextCheaper?.verdict !== 'fail' ? null : nextCheaper].flatMap((step) => {
     if (step?.value == null) return [];
