@@ -8,6 +8,9 @@ import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { sweptAxis } from './axes.js';
 import { type BarCell, barMarks, barTable } from './bar-table.js';
 import { frame, notDrawn, type Remarks, sentences, stacked } from './frame.js';
+import { group } from './marks.js';
+import { curveWidth, type MetricPanel, metricPanel } from './metric-panel.js';
+import type { Plot } from './panel-labels.js';
 import { smallMultiples } from './small-multiples.js';
 import { failureOf, kneeIn, type SweepFinding, standardFinding } from './sweep-finding.js';
 import { failsAt, outcomeText } from './sweep-outcomes.js';
@@ -23,7 +26,6 @@ import {
   sweepView,
   unitOf,
 } from './sweep-view.js';
-import { curvePanel, curveWidth, type SweptPanel } from './swept-panel.js';
 import { capital, counted, listed, unitText, withUnit } from './text.js';
 import { LEVELS, SERIES, WIDTH } from './theme.js';
 import { unmeasuredText } from './unmeasured.js';
@@ -143,7 +145,7 @@ function curvePanels(view: SweepView, variants: readonly Variant[]): Spec[] {
   return contents.map((content, i) => {
     const isErrors = panels[i]![0] === errors;
     const isLast = i === panels.length - 1;
-    const panel: SweptPanel = {
+    const panel: MetricPanel = {
       ...shared,
       ...content,
       height: isErrors ? HEIGHT_MIN : Math.max(HEIGHT_MIN, Math.round(height)),
@@ -152,7 +154,7 @@ function curvePanels(view: SweepView, variants: readonly Variant[]): Spec[] {
       isUnlabelled: variants.length > 1 && (shared.width === WIDTH ? !isLast : isErrors),
     };
     if (main.curvesBy !== undefined) return facetGrid(view, panels[i]!, panel);
-    return variants.length > SERIES.length ? smallMultiples(panel) : curvePanel(panel);
+    return variants.length > SERIES.length ? smallMultiples(panel) : metricPanel(panel);
   });
 }
 
@@ -180,6 +182,8 @@ function contentOf(view: SweepView, metrics: readonly Metric[], variants: readon
   const latency = only && first.percentile?.latency;
   const lead = metrics.find(({ percentile }) => percentile?.level === main.percentile?.level) ?? first;
   const knee = lead === main ? kneeIn(view) : undefined;
+  const verb = isWhole(axis!) ? 'has doubled' : 'doubles';
+  const knees = knee ? [{ x: knee.x, y: knee.y, label: `${levelName(main.percentile!.level)} ${verb}` }] : [];
   return {
     ...(panels.filter(([metric]) => !metric!.isBar).length === 1
       ? { title: withUnit(latency ?? first.name, unit) }
@@ -187,27 +191,24 @@ function contentOf(view: SweepView, metrics: readonly Metric[], variants: readon
           title: unit === 'count' ? 'value' : unitText(unit),
           heading: latency ? capital(latency) : headingOf(first),
         }),
+    isShare: unit === 'ratio',
     rows: curves.flatMap(({ rows }) => rows),
     names: curves.map(({ name }) => name),
     colors: curves.map(({ color }) => color),
     limits: metrics.flatMap(({ at }) => limitsOf(points, at)),
-    places: only?.points.map(({ x, point }) => ({ x, missing: lead.at(point)?.missing })) ?? [],
-    ...(knee && {
-      knee: {
-        x: knee.x,
-        y: knee.y,
-        label: `${levelName(main.percentile!.level)} ${isWhole(axis!) ? 'has doubled' : 'doubles'}`,
-      },
-    }),
+    lead: only && curves[metrics.indexOf(lead)]!.name,
+    annotations: knees,
+    marks: ({ x, y }: Plot) =>
+      group(knees, { x, y: { ...y, field: 'y' } }, [{ mark: { type: 'point', style: 'ring' } }]),
   };
 }
 
 /** Repeats a panel for each facet, side by side. */
-function facetGrid(view: SweepView, metrics: readonly Metric[], panel: SweptPanel): Spec {
+function facetGrid(view: SweepView, metrics: readonly Metric[], panel: MetricPanel): Spec {
   const facets = view.facets.slice(0, FACETS_MAX);
   const columns = facets.length === 4 ? 2 : Math.min(3, facets.length);
   const concat = facets.map(({ name, variants }, i) =>
-    curvePanel({
+    metricPanel({
       ...panel,
       ...contentOf(view, metrics, variants.slice(0, SERIES.length)),
       legend: null,
