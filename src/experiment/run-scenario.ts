@@ -28,7 +28,7 @@ import { SEEDS } from './verdict/constants.js';
 import { type PrecisionTracker, trackPrecision } from './verdict/precision.js';
 import { chooseTimes } from './verdict/times/horizon.js';
 import type { Procedure } from './verdict/trials.js';
-import { isOpenEnded, precisionNote, type SeedOptions, seedsRequested } from './verdict/until-ci.js';
+import { isOpenEnded, precisionNote, type SeedOptions, samplingOf } from './verdict/until-ci.js';
 import { type Collector, runProcedure, runVariant } from './verdict/variants.js';
 import { type Decision, decide } from './verdict/verdict.js';
 
@@ -298,8 +298,7 @@ async function runSeeds(
   request: ScenarioRequest,
   runner: Runner,
 ): Promise<Runs & { readonly reached: Instant }> {
-  const most = isOpenEnded(request, loaded.scenario) && { runs: SEEDS.max };
-  const seeds = seedsRequested({ ...request, ...most }, loaded.scenario);
+  const { seeds, hasFixedRuns } = samplingOf(request, loaded.scenario);
   let runs: Runs | undefined;
   const collect = (variant: Point) =>
     (runs =
@@ -315,7 +314,8 @@ async function runSeeds(
     if (++reports <= REPORTS_REPEATED) reached = Math.max(reached, now);
   };
   const point = { ...loaded, name: file };
-  const ahead = runAhead(point, most || seeds.length <= SEEDS.min ? seeds.slice(1, SEEDS.min) : [], runner);
+  const early = hasFixedRuns && seeds.length > SEEDS.min ? [] : seeds.slice(1, SEEDS.min);
+  const ahead = runAhead(point, early, runner);
   // The last pilot run is often the run that the report shows, unless it leaves the faults or the expectations out.
   const keep = (scenario: Scenario) => {
     if (

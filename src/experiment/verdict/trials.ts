@@ -145,6 +145,10 @@ export function* watched<T>(
 export const isComplete = ({ evaluator: { runs, lost } }: Trial): boolean =>
   lost.length === 0 && runs.every(({ stopped }) => stopped === undefined);
 
+/** An evaluator that knows the loads that theory predicts. */
+export const evaluatorOf = (scenario: PlannedScenario, models: Models, rule?: EvaluatorOptions): Evaluator =>
+  createEvaluator(scenario, { loads: theoryOf(scenario, models, []).loads, ...rule });
+
 /** Runs all seeds or, with `stopping`, as many as the stopping rule asks for. */
 export function* trialOf(
   scenario: PlannedScenario,
@@ -153,7 +157,7 @@ export function* trialOf(
   stopping?: EvaluatorOptions,
   upcoming: Request['upcoming'] = [],
 ): Procedure<Trial> {
-  const evaluator = createEvaluator(scenario, { loads: theoryOf(scenario, models, []).loads, ...stopping });
+  const evaluator = evaluatorOf(scenario, models, stopping);
   yield { scenario, seeds, collector: stopping ? evaluator : { add: evaluator.add }, upcoming };
   return { scenario, evaluator };
 }

@@ -1,11 +1,11 @@
-/** The option `--until-ci`: the maximum number of runs, and the note about the precision reached. */
+/** The seeds of a command or a study, and the note about the precision that `--until-ci` has reached. */
 
 import { formatCount, formatRatio } from '../../analysis/format.js';
 import { quoted } from '../../kernel/text.js';
 import { percentNotation } from '../../language/quantity-format.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { seedsOf } from '../run/simulate.js';
-import { UNTIL_CI_RUNS_MAX } from './constants.js';
+import { SEEDS, UNTIL_CI_RUNS_MAX } from './constants.js';
 import type { PrecisionTracker } from './precision.js';
 import { addsRuns } from './stopping.js';
 
@@ -20,6 +20,13 @@ export interface SeedOptions {
   readonly untilCi?: number;
 }
 
+export interface Sampling {
+  /** All seeds that a variant may use. */
+  readonly seeds: readonly string[];
+  /** False if the stopping rule decides the number of runs. */
+  readonly hasFixedRuns: boolean;
+}
+
 /** Whether the stopping rule decides the number of runs. */
 export const isOpenEnded = ({ runs, untilCi }: SeedOptions, scenario: Scenario): boolean =>
   runs === undefined && untilCi === undefined && addsRuns(scenario);
@@ -27,6 +34,20 @@ export const isOpenEnded = ({ runs, untilCi }: SeedOptions, scenario: Scenario):
 /** All seeds that may be used. */
 export const seedsRequested = ({ seed, runs, untilCi }: SeedOptions, scenario: Scenario): readonly string[] =>
   seedsOf(seed ?? scenario.seed, runs ?? (untilCi === undefined ? (scenario.runs ?? 1) : UNTIL_CI_RUNS_MAX));
+
+/** The stopping rule applies to all variants if it applies to one. It then has `runsMax` seeds. */
+export function samplingOf(
+  options: SeedOptions,
+  scenario: Scenario,
+  { variants = [scenario], runsMax = SEEDS.max }: { variants?: readonly Scenario[]; runsMax?: number } = {},
+): Sampling {
+  const hasFixedRuns = !variants.some((each) => isOpenEnded(options, each));
+  const seeds = seedsRequested(hasFixedRuns ? options : { ...options, runs: runsMax }, scenario);
+  return { seeds, hasFixedRuns };
+}
+
+/** Seeds that no search has used, and that an ordinary experiment does not reach. All confirmations share them. */
+export const freshSeeds = (count: number): readonly string[] => seedsOf('confirm-1', count);
 
 /** Builds a one-line note about the precision that the least precise metric reached. */
 export function precisionNote(

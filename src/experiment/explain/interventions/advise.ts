@@ -18,8 +18,9 @@ import { ALLOWANCE, CEILING, CLOSE_SHARE, FLOOR, RUN_OVERHEAD, SEEDS } from '../
 import type { Evaluator } from '../../verdict/evaluator.js';
 import { laterPeriod } from '../../verdict/probes/later-periods.js';
 import { addsRuns } from '../../verdict/stopping.js';
+import { freshSeeds } from '../../verdict/until-ci.js';
 import type { Decision } from '../../verdict/verdict.js';
-import { type Bench, createBench, freshSeeds } from './bench.js';
+import { type Bench, createBench } from './bench.js';
 import type { Candidate, Editable } from './candidate.js';
 import { candidatesOf } from './candidates.js';
 import { remedyAtEnd } from './measured-inputs.js';

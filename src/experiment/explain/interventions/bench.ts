@@ -5,19 +5,17 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import type { Override } from '../../../scenario/settings.js';
 import { ifMistake, type LoadedScenario } from '../../../scenario/source.js';
 import { isMovable } from '../../../scenario/timing.js';
-import { theoryOf } from '../../predict/theory.js';
 import type { Point } from '../../run/job.js';
 import { withShortened, withTimes } from '../../run/other-times.js';
 import { withProgress } from '../../run/progress.js';
 import { type PlannedScenario, type RunPlan, withPlan } from '../../run/run-plan.js';
 import type { Runner } from '../../run/runs.js';
-import { seedsOf } from '../../run/simulate.js';
 import { needsPilots } from '../../run/warm-up.js';
 import { workOf } from '../../verdict/budget.js';
-import { createEvaluator, type Evaluator } from '../../verdict/evaluator.js';
+import type { Evaluator } from '../../verdict/evaluator.js';
 import { addsRuns } from '../../verdict/stopping.js';
 import { hasOpenTimes, hasOpenWarmUp } from '../../verdict/times/horizon.js';
-import { checking } from '../../verdict/trials.js';
+import { checking, evaluatorOf, type Trial } from '../../verdict/trials.js';
 import { begin, decideVariant, runVariant, runVariants, withChosenTimes } from '../../verdict/variants.js';
 import type { Decision } from '../../verdict/verdict.js';
 import type { Editable } from './candidate.js';
@@ -154,7 +152,7 @@ function count(
   counts: Record<keyof Bench['counts'], number>,
   whole: Scenario,
   pace: number,
-  { scenario, evaluator }: ReturnType<typeof collectorOf>,
+  { scenario, evaluator }: Trial,
 ): void {
   const { endedAt = Infinity, stopped } = evaluator.runs.at(-1) ?? {};
   const skipped = stopped ? faultAt(whole) - faultAt(scenario) : whole.duration - scenario.duration;
@@ -179,9 +177,6 @@ function loaderOf({ source, settings }: Editable, shown: PlannedScenario | undef
   };
   return load;
 }
-
-/** Seeds that no search has used, and that an ordinary experiment does not reach. All confirmations share them. */
-export const freshSeeds = (count: number): readonly string[] => seedsOf('confirm-1', count);
 
 /** Pilot runs must reach their end. */
 const stoppingAt = <P extends Point>(stopsIfHopeless: Observing['stopsIfHopeless'], point: P): P =>
@@ -233,8 +228,7 @@ function collectorOf(
   runsMax: number,
   wanted?: (evaluator: Evaluator) => number,
 ) {
-  const { loads } = theoryOf(scenario, models, []);
-  const evaluator = createEvaluator(scenario, { loads, runsMax, isScreening: true });
+  const evaluator = evaluatorOf(scenario, models, { runsMax, isScreening: true });
   return {
     scenario,
     evaluator,

@@ -29,9 +29,9 @@ import type { Point } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
 import type { RunSummary } from '../../run/summary.js';
 import { valueOverRuns } from '../../verdict/bounds/per-run.js';
-import { createEvaluator } from '../../verdict/evaluator.js';
 import { metricsOf } from '../../verdict/statistics/statistics.js';
 import { trackSteadiness } from '../../verdict/steadiness.js';
+import { evaluatorOf } from '../../verdict/trials.js';
 import { collectFinished, runVariants } from '../../verdict/variants.js';
 import { type MeasuredInput, measuredInputs, withInputsAt } from './inputs.js';
 
@@ -197,7 +197,7 @@ function spreadOf(t: number, isRelative: boolean, gradient: readonly number[], e
 }
 
 function checkedIn({ scenario, models }: Point, runs: readonly RunSummary[]): readonly ExpectationResult[] {
-  const evaluator = createEvaluator(scenario, { loads: theoryOf(scenario, models, []).loads });
+  const evaluator = evaluatorOf(scenario, models);
   for (const summary of runs) evaluator.add({ kind: 'finished', summary });
   return evaluator.expectations();
 }

@@ -13,10 +13,9 @@ import { log1p } from '../../../kernel/math.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Override } from '../../../scenario/settings.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
-import { theoryOf } from '../../predict/theory.js';
 import type { FinishedRun, Point } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
-import { createEvaluator } from '../../verdict/evaluator.js';
+import { evaluatorOf } from '../../verdict/trials.js';
 import { collectFinished, runVariants } from '../../verdict/variants.js';
 import { observationOf } from '../interventions/observation.js';
 import { usedBy } from '../interventions/score.js';
@@ -142,7 +141,7 @@ export function movedBy<L extends { readonly scenario: Scenario }>(shift: Shift,
 /** The claims of a design that passes: each expectation holds, and no resource has more work than capacity. */
 export function strainsOfPass([design]: readonly Simulated[]): readonly number[] {
   const { scenario, models, runs } = design!;
-  const evaluator = createEvaluator(scenario, { loads: theoryOf(scenario, models, []).loads });
+  const evaluator = evaluatorOf(scenario, models);
   for (const run of runs) evaluator.add(run);
   const { expectations, pressures, unfinished } = observationOf(scenario, evaluator);
   const used = expectations.map((each) =>

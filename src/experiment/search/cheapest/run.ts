@@ -67,16 +67,8 @@ export async function findCheapest(
       const settings = [...loss.fixed, ...(plan?.fixed ?? []), ...settingsOf(axes, design.at), ...more];
       const { scenario } = source.loadAgain(settings);
       const variant = { ...base, scenario, name: `${file}: ${designName(axes, design)}` };
-      const state = {
-        isMisled: false,
-        isCostly: false,
-        runsToHold: 0,
-        workLeft: runner.budget?.left ?? Infinity,
-      };
-      const tried = await testedUntil(
-        isFinal,
-        evidenceFor(designs.indexOf(design), variant, DESIGN_WORTH, options, state),
-      );
+      const stages = evidenceFor(designs.indexOf(design), variant, DESIGN_WORTH, options);
+      const tried = await testedUntil(isFinal, stages);
       if (tried === undefined) return undefined;
       const surcharge = plan?.surchargeOf([...settingsOf(axes, design.at), ...more], tried.evaluation) ?? 0;
       all.push(trialOf(design, tried, loss, surcharge));

@@ -5,12 +5,11 @@ import type { ComparedSide, ComparisonResult } from '../../../analysis/results/s
 import { worst } from '../../../analysis/verdict.js';
 import { quoted } from '../../../kernel/text.js';
 import { UsageError } from '../../../kernel/thrown.js';
-import type { Scenario } from '../../../scenario/scenario.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
 import { trafficOf } from '../../explain/traffic.js';
 import { END_SEEDS_MAX, type InputEffects, inputEffects } from '../../explain/uncertainty/effects.js';
 import { measuredInputs } from '../../explain/uncertainty/inputs.js';
-import { type ScenarioTheory, theoryOf } from '../../predict/theory.js';
+import { theoryOf } from '../../predict/theory.js';
 import type { Point, RunOptions, RunOutcome } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
 import { flagsText } from '../../run/seeds.js';
@@ -148,8 +147,6 @@ export async function runPairs(
   untilCi: number | undefined,
   runner: Runner,
 ) {
-  const scenarios: Scenario[] = [];
-  const theories: ScenarioTheory[] = [];
   const systems: Pick<ComparedSide, 'system'>[] = [];
   const firstRuns: FirstRuns[] = [];
   let comparison: Comparison | undefined;
@@ -163,10 +160,11 @@ export async function runPairs(
       if (isWhole && nominal.length < END_SEEDS_MAX) nominal.push(outcome.summary);
       if (done++ % 2 === 0) first = outcome;
       else {
-        comparison ??= createComparison([scenarios[0]!, scenarios[1]!], {
+        const points = firstRuns.map(({ point }) => point);
+        comparison ??= createComparison([points[0]!.scenario, points[1]!.scenario], {
           version: runner.version,
           untilCi,
-          theories,
+          theories: points.map(({ scenario, models }) => theoryOf(scenario, models, [])),
         });
         comparison.take([first!, outcome]);
       }
@@ -178,10 +176,7 @@ export async function runPairs(
     },
   };
   const collect = ({ followed: _, ...point }: Point) => {
-    const { scenario, models } = point;
     firstRuns.push({ point, nominal: [] });
-    scenarios.push(scenario);
-    theories.push(theoryOf(scenario, models, []));
     return pairs;
   };
   for await (const { isComplete } of runVariants({ ...plan, collect, isInterleaved: true }, runner))

@@ -24,11 +24,15 @@ import { seedsOf } from '../../run/simulate.js';
 import { slowestTimerOf } from '../../run/slowest-timer.js';
 import { budgetOf, withBudget, withShare } from '../../verdict/budget.js';
 import { SEEDS } from '../../verdict/constants.js';
-import { addsRuns } from '../../verdict/stopping.js';
-import { chooseTimes } from '../../verdict/times/horizon.js';
-import { checking, type Procedure, type Trial, trialOf } from '../../verdict/trials.js';
-import { type SeedOptions, seedsRequested } from '../../verdict/until-ci.js';
-import { collectFinished, decideVariant, runProcedure, runVariant } from '../../verdict/variants.js';
+import { checking, trialOf } from '../../verdict/trials.js';
+import { type Sampling, type SeedOptions, samplingOf } from '../../verdict/until-ci.js';
+import {
+  collectFinished,
+  decideVariant,
+  runProcedure,
+  runVariant,
+  withChosenTimes,
+} from '../../verdict/variants.js';
 import { type Decision, isElsewhere } from '../../verdict/verdict.js';
 import { type Mode, modesOf, objectivesOf, settingsFor } from './list.js';
 
@@ -80,7 +84,7 @@ export async function runFailureModes(
   const waiting = modes.map((mode) => [mode, withShare(whole, 1 / modes.length)] as const).values();
   const work = async () => {
     for (const [mode, own] of waiting) {
-      const row = runner.stopped ? undefined : await runMode(mode, study, base, missedAnyway, own);
+      const row = await runMode(mode, study, base, missedAnyway, own);
       if (row === undefined) continue;
       found.set(mode, row);
       onMode?.(soFar());
@@ -104,7 +108,8 @@ async function missedWithoutFaults(
     { path: 'expect', value: JSON.stringify(suspects) },
   ]);
   const point = { ...intact, name: `${source.file}: no failure` };
-  const found = await examine(point, seedsOf(scenario.seed, RUNS_MAX), false, runner);
+  const sampling = { seeds: seedsOf(scenario.seed, RUNS_MAX), hasFixedRuns: false };
+  const found = await examine(point, sampling, runner);
   return (found?.decision.expectations ?? []).flatMap(({ text, verdict, checked }) =>
     verdict === 'fail' && checked > 0 ? text : [],
   );
@@ -179,9 +184,8 @@ async function runMode(
   const length = await lengthOf(mode, study, base, runner);
   const settings = settingsFor(mode, length, base.scenario);
   const point = pointOf(study, mode, settings);
-  const hasFixedRuns = study.runs !== undefined || !addsRuns(point.scenario);
-  const seeds = seedsRequested(hasFixedRuns ? study : { ...study, runs: RUNS_MAX }, point.scenario);
-  const found = await examine(point, seeds, hasFixedRuns, runner);
+  const sampling = samplingOf(study, point.scenario, { runsMax: RUNS_MAX });
+  const found = await examine(point, sampling, runner);
   if (found === undefined || found.runs.length === 0) return undefined;
   const { scenario, decision, runs } = found;
   const { verdict, reasons, expectations, followUp } = decision;
@@ -202,31 +206,20 @@ async function runMode(
       ? UNMEASURED
       : effectsOf(scenario, decision, runs, missedAnyway)),
     ...assumedIn(decision.shown.scenario, decision.shown.evaluator.runs),
-    replay: runCommand(study.source.file, seeds[0]!, study.runs, flags),
+    replay: runCommand(study.source.file, sampling.seeds[0]!, study.runs, flags),
   };
 }
 
-async function examine(point: Point, seeds: readonly string[], hasFixedRuns: boolean, runner: Runner) {
-  const found = await runProcedure(measure(point, seeds, hasFixedRuns), point, runner);
-  const decision = found && (await decideVariant(point, found, { hasFixedRuns, stopping: STOPPING }, runner));
-  return decision && { ...found, decision };
-}
-
-/** One run can decide a verdict, but the intervals need more. */
-function* measure(
-  { scenario: stated, models }: Point,
-  seeds: readonly string[],
-  hasFixedRuns: boolean,
-): Procedure<Trial & { readonly runs: Runs }> {
-  const scenario = yield* chooseTimes(stated, models);
-  const measured = yield* trialOf(scenario, models, seeds, hasFixedRuns ? undefined : STOPPING);
-  const collector = collect();
-  yield {
-    scenario,
-    seeds: seedsOf(seeds[0]!, Math.max(SEEDS.min, measured.evaluator.runs.length)),
-    collector,
-  };
-  return { ...measured, runs: collector.values };
+async function examine(point: Point, { seeds, hasFixedRuns }: Sampling, runner: Runner) {
+  const { scenario, models } = (await withChosenTimes([point], runner))[0]!;
+  const measuring = trialOf(scenario, models, seeds, hasFixedRuns ? undefined : STOPPING);
+  const trial = await runProcedure(measuring, point, runner);
+  if (trial === undefined) return undefined;
+  // One run can decide a verdict, but the intervals need more.
+  const more = seedsOf(seeds[0]!, Math.max(SEEDS.min, trial.evaluator.runs.length));
+  const runs = await runVariant({ ...point, scenario }, { seeds: more, collect, isPart: true }, runner);
+  const decision = runs && (await decideVariant(point, trial, { hasFixedRuns, stopping: STOPPING }, runner));
+  return decision && { scenario, decision, runs: runs.values };
 }
 
 function estimateOf(values: readonly number[], max = Infinity): FailureMode['errors'] {

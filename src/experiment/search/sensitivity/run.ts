@@ -10,7 +10,6 @@ import type { Gain, Headroom } from '../../../analysis/results/sensitivity.js';
 import { greatest } from '../../../kernel/collect.js';
 import { findBoundary, ordinalRange } from '../../explain/boundary-search.js';
 import { cluesOf, effectOf } from '../../explain/interventions/advise.js';
-import { freshSeeds } from '../../explain/interventions/bench.js';
 import type { Candidate, Editable } from '../../explain/interventions/candidate.js';
 import { candidatesOf } from '../../explain/interventions/candidates.js';
 import type { Observation } from '../../explain/interventions/observation.js';
@@ -19,6 +18,7 @@ import { remedyOf } from '../../explain/interventions/remedies.js';
 import { scorerOf, usedBy } from '../../explain/interventions/score.js';
 import { extended, type Move, settingsOf } from '../../explain/interventions/search.js';
 import type { Runner } from '../../run/runs.js';
+import { freshSeeds } from '../../verdict/until-ci.js';
 import { createGauge, differenceOf, type Gauge, NO_METRIC } from './gauge.js';
 
 /** The numbers of changes that are screened and measured, and of seeds for each. */

@@ -96,18 +96,14 @@ export function createSizeEvaluator(scenario: Scenario, options: SizeEvaluatorOp
     runsMax: options.seeds.length,
     isScreening: true,
   });
-  let last: SizeEvaluation | undefined;
   const sizes = new Map<string, number[]>();
-  const evaluation = () =>
-    (last ??= {
+  return {
+    evaluation: () => ({
       ...evaluationOf(scenario, deciding, evaluator),
       billed: new Map(Array.from(sizes, ([group, byRun]) => [group, mean(byRun)])),
-    });
-  return {
-    evaluation,
+    }),
     add(outcome) {
       evaluator.add(outcome);
-      last = undefined;
       if (outcome.kind !== 'finished') return;
       for (const { group, measured } of outcome.summary.deployments ?? [])
         (sizes.get(group) ?? put(sizes, group, [])).push(
@@ -115,7 +111,6 @@ export function createSizeEvaluator(scenario: Scenario, options: SizeEvaluatorOp
         );
     },
     get wanted() {
-      last = undefined;
       return evaluator.wanted;
     },
   };

@@ -3,9 +3,7 @@
 import { isCloseCall } from '../../../analysis/results/reason-kinds.js';
 import type { ByEffort } from '../../../analysis/stats/crossing/fit.js';
 import { sumOf } from '../../../kernel/collect.js';
-import type { Scenario } from '../../../scenario/scenario.js';
 import type { LoadedScenario } from '../../../scenario/source.js';
-import type { StatedQueue } from '../../predict/stated-queue.js';
 import { theoryOf } from '../../predict/theory.js';
 import { withPlan } from '../../run/run-plan.js';
 import type { Runner } from '../../run/runs.js';
@@ -18,42 +16,46 @@ import { costOf, isComplete, seedsForPass, type Trial } from '../../verdict/tria
 import type { SeedOptions } from '../../verdict/until-ci.js';
 import { runVariant, type Variant } from '../../verdict/variants.js';
 import { decideValue, isProvisional } from './decide.js';
-import type { SizeEvaluator } from './evaluate.js';
-import { createSizeEvaluator, type SizeEvaluation, type SizeEvaluatorOptions } from './evaluate.js';
+import type { SizeEvaluation, SizeEvaluator, SizeEvaluatorOptions } from './evaluate.js';
+import { createSizeEvaluator } from './evaluate.js';
 import type { TestedValue } from './outcome.js';
 import { probeAt } from './probe.js';
 
-export interface EvidenceOptions extends Omit<SizeEvaluatorOptions, 'loads'> {
+export interface EvidenceOptions extends SizeEvaluatorOptions {
   /** Whether the user has chosen the number of seeds. Otherwise a budget limits the runs of a close value. */
   readonly hasStatedRuns?: boolean;
   readonly runner: Runner;
-  /** Returns the loads of a scenario's stations, where the scenario states them; see `steadiness.ts`. */
-  readonly loadsOf?: (scenario: Scenario) => ReadonlyMap<string, StatedQueue>;
 }
 
 /** The options that all values of a search share. */
 export const evidenceOptionsOf = (
   { seed, runs, confidence }: Pick<SeedOptions, 'seed' | 'runs'> & Pick<EvidenceOptions, 'confidence'>,
-  { scenario, models }: LoadedScenario,
+  { scenario }: LoadedScenario,
   runner: Runner,
 ): EvidenceOptions => ({
   seeds: seedsOf(seed ?? scenario.seed, Math.max(2, runs ?? SEEDS.max)),
   hasStatedRuns: runs !== undefined,
   confidence,
   runner,
-  loadsOf: (at) => theoryOf(at, models, []).loads,
 });
 
 /** What a search has learned from its other values. */
 interface SearchState {
   /** Whether a later period, or another time of the faults, has overturned the result of a measured period. */
-  readonly isMisled: boolean;
-  readonly isCostly: boolean;
+  isMisled: boolean;
+  isCostly: boolean;
   /** Fewer runs have been seen to hide a failure, so they are no sign that a value holds. */
-  readonly runsToHold: number;
+  runsToHold: number;
   /** What was left of the budget before this round. Its values run side by side. */
-  readonly workLeft: number;
+  workLeft: number;
 }
+
+export const searchStateOf = ({ budget }: Runner): SearchState => ({
+  isMisled: false,
+  isCostly: false,
+  runsToHold: 0,
+  workLeft: budget?.left ?? Infinity,
+});
 
 /** The most by which the worth of a close value raises its budget. */
 const WORTH_MAX = 8;
@@ -81,7 +83,7 @@ export async function* evidenceFor(
   variant: Variant,
   worth: number,
   options: EvidenceOptions,
-  state: SearchState,
+  state: Readonly<SearchState> = searchStateOf(options.runner),
 ): AsyncGenerator<TestedValue, void, void> {
   const { seeds } = options;
   const { scenario: stated } = variant;
@@ -166,14 +168,15 @@ async function asOverload(
 
 /** Returns a function that brings the runs of a scenario up to a number. It returns `undefined` if it is interrupted. */
 function createSample(stated: Variant, options: EvidenceOptions) {
-  const { runner, seeds, loadsOf } = options;
+  const { runner, seeds } = options;
   let sample: SizeEvaluator | undefined;
   let variant = stated;
   let done = 0;
   return async (runs: number): Promise<SizeEvaluator | undefined> => {
     const collect = (timed: Variant) => {
       variant = timed;
-      sample ??= createSizeEvaluator(timed.scenario, { ...options, loads: loadsOf?.(timed.scenario) });
+      const { scenario, models } = timed;
+      sample ??= createSizeEvaluator(scenario, { loads: theoryOf(scenario, models, []).loads, ...options });
       return { add: sample.add, wanted: runs - done };
     };
     const collector = await runVariant(variant, { seeds: seeds.slice(done), isPart: true, collect }, runner);

@@ -19,7 +19,7 @@ import { costOf } from '../../verdict/trials.js';
 import type { Variant } from '../../verdict/variants.js';
 import { areOpposed } from './conflict.js';
 import type { EvidenceOptions } from './evidence.js';
-import { evidenceFor, isCostly, sampleWorkOf } from './evidence.js';
+import { evidenceFor, isCostly, sampleWorkOf, searchStateOf } from './evidence.js';
 import { type Describe, outcomeOf, type SizingOutcome, type TestedValue } from './outcome.js';
 
 export interface SizingOptions extends EvidenceOptions, Pick<Problem, 'range' | 'goal' | 'goalByDefault'> {
@@ -55,9 +55,8 @@ async function testValues(values: Values, options: SizingOptions): Promise<Sizin
   const { range, goal, goalByDefault, variantAt } = options;
   const tried = () => Array.from(values.values(), ({ tested }) => tested);
   const fineness = Math.max(1, PRECISION / (range.precision || PRECISION));
-  const { budget = { left: Infinity } } = options.runner;
-  const { left: work } = budget;
-  const state = { isMisled: false, isCostly: false, runsToHold: 0, workLeft: work };
+  const state = searchStateOf(options.runner);
+  const { workLeft: work } = state;
   let refuted = 0;
   const problem: Problem = {
     range,
@@ -86,7 +85,7 @@ async function testValues(values: Values, options: SizingOptions): Promise<Sizin
       isRefuted(values.get(tested.number)?.tested.probe, tested.probe),
     );
     for (const each of done) values.set(each.tested.number, each);
-    state.workLeft = budget.left;
+    state.workLeft = options.runner.budget?.left ?? Infinity;
     if (done.length < round.length) return reported(crossingSoFar(problem), tried(), options, true);
     for (const { tested } of done) if (tested.probe.excess < 0) options.onPass?.(tested);
     state.isCostly ||= done.some(({ tested }) => isCostly(tested.evaluation.trial));

@@ -10,8 +10,8 @@ import type { SweptPath } from '../../../scenario/read/sweep.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Override } from '../../../scenario/settings.js';
 import type { LoadedScenario, ScenarioFile } from '../../../scenario/source.js';
-import { SEEDS } from '../../verdict/constants.js';
-import { isOpenEnded, type SeedOptions, seedsRequested } from '../../verdict/until-ci.js';
+import type { SeedOptions } from '../../verdict/until-ci.js';
+import { type Sampling, samplingOf } from '../../verdict/until-ci.js';
 import { parametersOf } from '../sweep.js';
 import { listedPoints, placeOf, sizeOf } from './grid.js';
 
@@ -25,7 +25,7 @@ export interface SweepRequest extends SeedOptions {
   readonly report?: boolean;
 }
 
-export interface SweepPlan {
+export interface SweepPlan extends Sampling {
   /** The seed whose runs get span tracing, if any. */
   readonly followed: string | undefined;
   readonly file: string;
@@ -38,11 +38,7 @@ export interface SweepPlan {
   readonly size: number;
   /** Throws a `UsageError` if the point's values do not fit together. */
   point(index: number): Promise<PlannedPoint>;
-  /** All seeds that a point may use. */
-  readonly seeds: readonly string[];
   readonly untilCi: number | undefined;
-  /** Whether the stopping rule decides the number of runs at each point. */
-  readonly addsRuns: boolean;
 }
 
 export interface PlannedPoint extends Pick<SweepPoint, 'at'> {
@@ -89,10 +85,10 @@ export async function planSweep(
   refuseIneffective(file, given, [...parsed.values()]);
   const point = async (index: number) => parsed.get(index) ?? parse(index);
   const { untilCi, set = [] } = request;
-  const addsRuns = [...parsed.values()].some(({ loaded }) => isOpenEnded(request, loaded.scenario));
-  const seeds = seedsRequested(addsRuns ? { ...request, runs: SEEDS.max } : request, scenario);
+  const variants = Array.from(parsed.values(), ({ loaded }) => loaded.scenario);
+  const { seeds, hasFixedRuns } = samplingOf(request, scenario, { variants });
   const followed = request.report && size <= FOLLOWED_MAX ? seeds[0] : undefined;
-  return { file, scenario, set, swept, parameters, size, point, seeds, untilCi, addsRuns, followed };
+  return { file, scenario, set, swept, parameters, size, point, seeds, untilCi, hasFixedRuns, followed };
 }
 
 /**

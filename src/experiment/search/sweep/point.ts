@@ -11,7 +11,6 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import { createAggregate } from '../../explain/aggregate.js';
 import { withDatasets } from '../../explain/datasets.js';
 import type { ScenarioTheory } from '../../predict/theory.js';
-import type { LostRun } from '../../run/job.js';
 import { type PrecisionTracker, trackPrecision } from '../../verdict/precision.js';
 import { reasonsByCause } from '../../verdict/reasons.js';
 import type { Trial } from '../../verdict/trials.js';
@@ -44,18 +43,12 @@ export function createPointRuns(
 ): PointRuns {
   const aggregate = createAggregate(scenario, version, theory, { workLeft: work });
   const tracker = untilCi === undefined ? undefined : trackPrecision(scenario, untilCi, theory?.loads);
-  const lost: LostRun[] = [];
-  let finished = 0;
+  const { runs, lost } = aggregate.evaluator;
   let system: SweepPoint['system'];
   return {
     add(outcome) {
-      if (outcome.kind === 'lost') {
-        aggregate.lose(outcome);
-        lost.push(outcome);
-        return;
-      }
+      if (outcome.kind === 'lost') return aggregate.lose(outcome);
       aggregate.add(outcome.summary);
-      finished += 1;
       system ??= outcome.system;
       tracker?.add(outcome.summary);
     },
@@ -66,7 +59,7 @@ export function createPointRuns(
     trial: { scenario, evaluator: aggregate.evaluator },
     result(place, decision) {
       const lostRuns = lost.map(({ seed, why }) => ({ seed, why }));
-      if (finished === 0) {
+      if (runs.length === 0) {
         return {
           ...place,
           verdict: 'inconclusive',

@@ -44,7 +44,7 @@ export async function runSweep(
   store: PointStore,
   runner: Runner,
 ): Promise<SweepResult | undefined> {
-  const { file, parameters, size, followed, seeds, untilCi, addsRuns } = plan;
+  const { file, parameters, size, followed, seeds, untilCi, hasFixedRuns } = plan;
   const ofPilots = withShare(runner, 1);
   const timed = await commonTimes(plan, ofPilots);
   // Equal shares make the result of a point independent of the others, which `--resume` needs.
@@ -63,7 +63,7 @@ export async function runSweep(
         name: `${file}: ${describePoint(parameters, point.at)}`,
       });
     }
-    const left = addsRuns ? undefined : (size - store.size) * seeds.length;
+    const left = hasFixedRuns ? (size - store.size) * seeds.length : undefined;
     const line = { label: file, runs: left, atMost: untilCi !== undefined };
     const study = withProgress(runner, line, () => `${store.size} of ${size} points, `);
     await runPoints(batch, plan, shareOf, store, study).finally(study.end);
@@ -94,12 +94,12 @@ async function commonTimes({ file, size, point }: SweepPlan, runner: Runner): Pr
 
 async function runPoints(
   variants: readonly GridPoint[],
-  { file, size, seeds, untilCi, addsRuns, swept, parameters }: SweepPlan,
+  { file, size, seeds, untilCi, hasFixedRuns, swept, parameters }: SweepPlan,
   shareOf: (scenario: Scenario) => number,
   store: PointStore,
   runner: Runner,
 ): Promise<void> {
-  const workOf = (scenario: Scenario) => (addsRuns ? ceilingOf(scenario) / size : undefined);
+  const workOf = (scenario: Scenario) => (hasFixedRuns ? undefined : ceilingOf(scenario) / size);
   const collect = ({ scenario, models, settings, ignored }: GridPoint): PointRuns => {
     // `foretell run` would refuse a value that has no effect at this point.
     const effective = settings.filter(({ path }) => !ignored?.some((each) => each.path === path));
@@ -131,7 +131,7 @@ async function runPoints(
     const shown = hasSettled(trial, decision)
       ? await runVariant(
           { ...variant, scenario: decision.shown.scenario },
-          { seeds: addsRuns ? decision.seeds : seeds.slice(0, runs), collect, isPart: true },
+          { seeds: hasFixedRuns ? seeds.slice(0, runs) : decision.seeds, collect, isPart: true },
           runner,
         )
       : collector;
@@ -144,12 +144,12 @@ async function runPoints(
 }
 
 async function resultOf(
-  { file, scenario, set, parameters, point, size, seeds, untilCi, addsRuns }: SweepPlan,
+  { file, scenario, set, parameters, point, size, seeds, untilCi, hasFixedRuns }: SweepPlan,
   points: PointStore,
   { version, options }: Runner,
 ): Promise<SweepResult> {
   const flags = flagsText({ settings: set, shuffleTies: options.shuffleTies ?? false });
-  const runs = addsRuns ? ` --seed ${quoted(seeds[0]!)}` : seedsText(seeds, untilCi);
+  const runs = hasFixedRuns ? seedsText(seeds, untilCi) : ` --seed ${quoted(seeds[0]!)}`;
   const rerun = `foretell sweep ${quoted(file)}${flags}${runs}`;
   const first = (await point(0)).loaded.scenario;
   const last = (await point(size - 1)).loaded.scenario;

@@ -100,6 +100,9 @@ function sweptText({ parameters }: SweepPlan): string {
 /** Lists all inputs that affect a sweep's results. Their hash names the result folder. */
 const partsOf = (
   source: ScenarioFile,
-  { swept, seeds, addsRuns }: SweepPlan,
+  { swept, seeds, hasFixedRuns }: SweepPlan,
   { untilCi, shuffleTies }: SweepOptions,
-) => [version(), source.sources(), swept, addsRuns ? seeds[0] : seeds, untilCi ?? null, shuffleTies ?? false];
+) => {
+  const sample = hasFixedRuns ? seeds : seeds[0];
+  return [version(), source.sources(), swept, sample, untilCi ?? null, shuffleTies ?? false];
+};

@@ -1,12 +1,13 @@
 /** A search on the excerpt of a failure. */
 import { expect, test } from 'vitest';
-import { createBench, freshSeeds } from '../../../../src/experiment/explain/interventions/bench.js';
+import { createBench } from '../../../../src/experiment/explain/interventions/bench.js';
 import { excerptOf } from '../../../../src/experiment/explain/interventions/excerpt.js';
 import type { Clues } from '../../../../src/experiment/explain/interventions/priority.js';
 import { usedBy } from '../../../../src/experiment/explain/interventions/score.js';
 import { screenOf, shortened } from '../../../../src/experiment/explain/interventions/screen.js';
 import { earlierRun } from '../../../../src/experiment/run/run-plan.js';
 import { FLOOR } from '../../../../src/experiment/verdict/constants.js';
+import { freshSeeds } from '../../../../src/experiment/verdict/until-ci.js';
 import { createInProcess } from '../../../../src/host/executors/in-process.js';
 import { openScenario } from '../../../../src/host/files/scenario-file.js';
 import { SECOND } from '../../../../src/kernel/time.js';

@@ -1,12 +1,10 @@
 /** Sizing of simulated queues rejects values whose backlog grows, and does not rely on runs that end before steady state. */
 
 import { describe, expect, test } from 'vitest';
-import { theoryOf } from '../../../../src/experiment/predict/theory.js';
 import { seedsOf } from '../../../../src/experiment/run/simulate.js';
 import { runOne } from '../../../../src/experiment/run-one.js';
 import { findSize, type SizingOptions } from '../../../../src/experiment/search/size/find.js';
 import type { SizingOutcome } from '../../../../src/experiment/search/size/outcome.js';
-import type { Scenario } from '../../../../src/scenario/scenario.js';
 import { models, parsed, type QueueText, queueText } from '../../../support/queues.js';
 import { valuesOf } from '../../../support/runner.js';
 
@@ -36,7 +34,7 @@ function size({
     seeds: seedsOf('1', runs),
     confidence: 0.95,
     describe: (number) => ({ text: String(number), number }),
-    ...(stated && { loadsOf: (scenario: Scenario) => theoryOf(scenario, models, []).loads }),
+    ...(!stated && { loads: new Map() }),
     ...valuesOf(
       models,
       (number) => {
