@@ -21,7 +21,7 @@ export function unstatedNodeKeys(
   /** The value that applies, or `undefined` if this file cannot have such evidence. */
   const assumed = (evidence: Evidence, setting: Setting, { model, params, runtime }: NodeGroup) => {
     if (evidence === 'traffic' && !hasSizes) return undefined;
-    if (evidence !== 'waiting memory') return String(setting.default ?? setting.implied);
+    if (evidence !== 'waiting memory') return String(setting.default ?? 'unlimited');
     const hasThreads = models.get(model)!.resources?.(visible(params))[THREADS] !== undefined;
     return hasThreads && runtime?.memory?.perRequest ? printMemory(runtime.memory.perRequest) : undefined;
   };

@@ -114,7 +114,6 @@ export const NODE = settings({
         type: ['string', 'number', 'object'],
       }),
     ),
-    implied: 'unlimited',
     evidence: 'traffic',
     changes: [MORE_BANDWIDTH],
   },

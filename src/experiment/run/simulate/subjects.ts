@@ -1,3 +1,8 @@
+/**
+ * Gives the subjects of bounds a finer resolution in the record: time slices for `in every`, and keys for `worst-key`.
+ *
+ * Work counts in the slice in which it arrived, whenever and however it ends. Only throughput counts completions.
+ */
 import { utilisationOf } from '../../../analysis/metrics/resource.js';
 import { imbalanceOf, isImbalanced, isUnevenlyLoaded } from '../../../analysis/metrics/station.js';
 import { measuredPeriod, type Period } from '../../../analysis/record/grid.js';
