@@ -16,6 +16,7 @@ import type { ExpectationResult, MetricResult } from '../src/analysis/results/re
 import { formatDuration, formatNumber, formatRatio } from '../src/kernel/format.js';
 import { firstFew } from '../src/kernel/text.js';
 import { SECOND } from '../src/kernel/time.js';
+import { factsAdvice, factsCause } from './fact-text.js';
 import { timeText } from './follow-up-text.js';
 import { conditionText, decisiveInputText } from './measured-inputs-text.js';
 import { growthText } from './steadiness-text.js';
@@ -50,6 +51,8 @@ export function causeText({ reason, observed, opensWith, verdict, metric }: Expe
       return `the estimate is ${format(metric!.value!)}, but with the uncertainty of the measured inputs the interval is ${rangeText(reason)}, which contains the bound`;
     case 'moved inputs':
       return `it holds with the inputs as written, but ${reason.verdict === 'fail' ? 'fails' : 'is not shown to hold'} ${conditionText(reason)}: ${reason.explanation.replace(/\.$/, '')}`;
+    case 'unstated facts':
+      return factsCause(reason.facts);
     case 'periods':
       return `observed ${observed}, but the runs do not cover whole periods of ${reason.job}, so the cost may be ${rangeText(reason)}`;
     case 'backlog': {
@@ -94,6 +97,7 @@ function adviceText({ reason, metric }: ExpectationResult): string | undefined {
 
   if (reason?.kind === 'moved inputs')
     return `${decisiveInputText(reason)}. Measure it better, or give the design more margin`;
+  if (reason?.kind === 'unstated facts') return factsAdvice(reason.facts);
   if (reason?.kind === 'rare pause') return `Use --set duration=${reason.durationNeeded_s}s`;
   if (reason?.kind !== 'close' && reason?.kind !== 'too few' && reason?.kind !== 'check') return undefined;
   const { kind, runsNeeded } = reason;
@@ -154,6 +158,8 @@ function doubtText({
       ? ', could miss even frequent violations'
       : `, could miss 1 violation in ${formatCount(Math.floor(Number((1 / undetectedShare).toPrecision(2))))}`;
   if (isUnconfirmed) return ' (one run, no interval)';
+  if (reason?.kind === 'unstated facts')
+    return `, if ${reason.facts.map(({ setting, assumed }) => `${setting}=${assumed}`).join(' and ')}`;
   if (reason?.kind === 'too short') return ', runs too short';
   if (reason?.kind === 'too few') return ', too few to decide';
   return isCutShort ? ' so far' : '';

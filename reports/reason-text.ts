@@ -7,6 +7,7 @@ import type { SweepPoint } from '../src/analysis/results/sweep.js';
 import { warningText } from '../src/analysis/warnings.js';
 import { SECOND } from '../src/kernel/time.js';
 import { causeText, dilutionTexts, expectationReasonText } from './expectation-reason.js';
+import { factsCause, factsText } from './fact-text.js';
 import { driftText } from './follow-up-text.js';
 import { exemptText, growingReasonText } from './steadiness-text.js';
 
@@ -53,6 +54,8 @@ export function reasonText(reason: Reason): string {
       return `stopped before the end: ${reason.why} (${seedList(reason.seeds)})`;
     case 'lost':
       return `lost: ${reason.why} (${seedList(reason.seeds)})`;
+    case 'unstated facts':
+      return factsText(reason.facts);
     case 'inputs incomplete':
       return 'the intervals leave out the uncertainty of the inputs, because a run with varied inputs did not finish';
     case 'interrupted':
@@ -79,6 +82,8 @@ export function reasonFact(reason: Reason): string {
       return reason.phase === 'drain'
         ? `the runs end while nodes of ${reason.group} that are being removed still hold ${formatCount(reason.sessions, 'session')}`
         : `the runs end during the ramp-up of ${reason.group}, with ${formatCount(reason.sessions, 'session')} still to begin`;
+    case 'unstated facts':
+      return factsCause(reason.facts);
     case 'no receiver':
       return `no message that the operation ${reason.operation} of ${reason.group} pushed had a receiver among the sessions of ${reason.sessions}`;
     case 'blocked job':

@@ -11,7 +11,7 @@
  * `kit/raft/storage.ts` writes all state that must survive a crash.
  */
 
-import { defaultRules, electsLeader, type Model, type NodeId, type NodeView } from '../../src/model/index.js';
+import { electsLeader, type Model, type NodeId, type NodeView } from '../../src/model/index.js';
 import { withCapacity } from '../kit/capacity.js';
 import type { EngineSettings } from '../kit/engine/params.js';
 import { recordsInCommand, withEngine } from '../kit/engine/store.js';
@@ -35,7 +35,7 @@ import { admin, assumes, sometimes } from '../kit/raft/testing.js';
 import { handOver } from '../kit/raft/transfer.js';
 import { measures, type Raft, RULES } from '../kit/raft/types.js';
 import { withReplay } from '../kit/replayed-log.js';
-import { FREE_REPLICATION, withReplicationCost } from '../kit/replication-cost.js';
+import { withReplicationCost } from '../kit/replication-cost.js';
 import { heartbeatWork, replicationWork } from '../kit/replication-demand.js';
 import { withinGroup } from '../kit/rule.js';
 import { heartbeats, leaderDemand } from '../kit/store-demand.js';
@@ -66,7 +66,7 @@ const store: Model<Raft> = {
   measures,
   rules: RULES,
   protocolState: PROTOCOL_STATE,
-  traits: [fencedBy('fencing'), electsLeader(true), defaultRules({ events: () => FREE_REPLICATION })],
+  traits: [fencedBy('fencing'), electsLeader(true)],
   checkParams: (
     { heartbeat, lease, initialMembers, like, reads },
     _groupsOf,

@@ -33,7 +33,7 @@ import { majorityOf } from '../kit/majority.js';
 import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { replayResources } from '../kit/replay.js';
 import { withLag } from '../kit/replayed-log.js';
-import { FREE_REPLICATION, withReplicationCost } from '../kit/replication-cost.js';
+import { withReplicationCost } from '../kit/replication-cost.js';
 import { heartbeatWork, replicationWork } from '../kit/replication-demand.js';
 import { callOneOf } from '../kit/routing-demand.js';
 import {
@@ -184,7 +184,6 @@ const store: Model<Database> = {
         failoverAfter: 'a replica is promoted',
         deadlockTimeout: 'a deadlock is found within a shard',
         queueLimit: { queueOf: 'maxConnections' },
-        ...FREE_REPLICATION,
       }),
     }),
     delivers({

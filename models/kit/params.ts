@@ -6,6 +6,8 @@
  * with a full stop. If the feature can be turned off, the model wraps the result in `orNone`.
  */
 import {
+  asFact,
+  CORES_FACT,
   change,
   choice,
   count,
@@ -57,7 +59,15 @@ export const shared = {
     min: 1,
     ...UNLIMITED,
   }),
-  cores: sharedCount('Number of processor cores (vCPUs) of each node', { min: 1, ...UNLIMITED }),
+  cores: (byDefault: number | 'unlimited', more?: string, range?: Range) =>
+    asFact(
+      count(byDefault, describe('Number of processor cores (vCPUs) of each node', more), {
+        min: 1,
+        ...UNLIMITED,
+        ...range,
+      }),
+      CORES_FACT,
+    ),
   servers: sharedCount('Number of servers, each of which serves one request at a time', { min: 1 }),
   reply: () => flag(true, 'Whether the sender receives a response'),
   queueLimit: sharedCount('Maximum number of requests that can wait in the queue', { min: 0, ...UNLIMITED }),

@@ -6,6 +6,7 @@
  * PostgreSQL 18.6 and Valkey 9.1.0; see docs/how-to/choose-replication.md.
  */
 import {
+  asFact,
   type Context,
   change,
   type Draw,
@@ -26,9 +27,17 @@ export const replicationCostParams = withChanges(
       '0ms',
       'Processor time that every node spends on each batch of writes. A batch is what one sync of the log covers (group commit), so it grows with the load',
     ),
-    servicePerReplica: delay(
-      '0ms',
-      'Processor time (CPU cost) of replication that the leader spends for each replica on each batch of writes. A round of heartbeats, such as one that confirms reads, costs this time at both ends',
+    servicePerReplica: asFact(
+      delay(
+        '0ms',
+        'Processor time (CPU cost) of replication that the leader spends for each replica on each batch of writes. A round of heartbeats, such as one that confirms reads, costs this time at both ends',
+      ),
+      {
+        range: ['10us', '200us'],
+        source: 'Measured with etcd, PostgreSQL and Valkey',
+        seenIn: 'replication',
+        noun: 'cost of replication',
+      },
     ),
     replicaService: delay(
       '0ms',
@@ -39,9 +48,6 @@ export const replicationCostParams = withChanges(
 );
 
 type Params = ParamsOf<typeof replicationCostParams>;
-
-/** For the `events` of the trait `defaultRules`. */
-export const FREE_REPLICATION = { servicePerReplica: { costOf: 'replication', at: 'cores' } };
 
 /** How to read the state of a node. */
 interface Log<T extends ModelTypes, Entry> {

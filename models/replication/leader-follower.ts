@@ -6,7 +6,7 @@
  * detection, fencing and the repair of logs are cited in their files in `kit/leader-follower/`.
  */
 
-import { defaultRules, type Model } from '../../src/model/index.js';
+import type { Model } from '../../src/model/index.js';
 import { withCapacity } from '../kit/capacity.js';
 import { lastIndexOf, syncLog } from '../kit/durable-log.js';
 import { recordsInCommand, withEngine } from '../kit/engine/store.js';
@@ -25,7 +25,7 @@ import { leaderSelectors } from '../kit/leaders.js';
 import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { replayAfter } from '../kit/replay.js';
 import { withReplay } from '../kit/replayed-log.js';
-import { FREE_REPLICATION, withReplicationCost } from '../kit/replication-cost.js';
+import { withReplicationCost } from '../kit/replication-cost.js';
 import { heartbeatWork, replicationWork } from '../kit/replication-demand.js';
 import { acksWithinGroup } from '../kit/rule.js';
 import { acksOf, exchangeOf, heartbeats, leaderDemand } from '../kit/store-demand.js';
@@ -49,7 +49,7 @@ const store: Model<LeaderFollower> = {
   measures,
   rules: RULES,
   protocolState: PROTOCOL_STATE,
-  traits: [fencedBy('fencingTokens'), defaultRules({ events: () => FREE_REPLICATION })],
+  traits: [fencedBy('fencingTokens')],
   appliesWhen: {
     acks: { replication: ['semi-sync'] },
     syncTimeout: { replication: ['sync'] },

@@ -2,6 +2,7 @@
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { CheapestResult, TestedDesign } from '../../src/analysis/results/cheapest.js';
+import { searchQuestionText, searchQuestionTitle } from '../fact-text.js';
 import { otherAnswerText } from '../measured-inputs-text.js';
 import { frame, sentences } from './frame.js';
 import { scatterPanel } from './search-panel.js';
@@ -34,6 +35,7 @@ export const cheapest: Chart<CheapestResult> = {
 
 export function cheapestFinding(result: CheapestResult): string {
   const { answer, variants: designs, costUnit, interrupted } = result;
+  if (result.unstated) return searchQuestionText(result.unstated);
   if (answer === null && interrupted) return stoppedText(counted(designs.length, 'design'), result);
   if (answer === null)
     return `None of the ${counted(designs.length, 'design')} tested is shown to meet ${sloText(result)}`;
@@ -45,9 +47,11 @@ export function cheapestFinding(result: CheapestResult): string {
 }
 
 const headline = (result: CheapestResult): string =>
-  result.answer === null
-    ? cheapestFinding(result)
-    : `${result.answer.text} is the cheapest design ${result.interrupted ? 'so far' : 'shown to meet the SLO'}: ${quantity(result.answer.cost, result.costUnit)}`;
+  result.unstated
+    ? searchQuestionTitle(result.unstated)
+    : result.answer === null
+      ? cheapestFinding(result)
+      : `${result.answer.text} is the cheapest design ${result.interrupted ? 'so far' : 'shown to meet the SLO'}: ${quantity(result.answer.cost, result.costUnit)}`;
 
 const HEIGHT = 300;
 

@@ -44,7 +44,7 @@ export function limitFinding(
   result: LimitResult,
   terms = `with ${sloText(result)}${result.hasTimedFaults ? ', including the faults in the file' : ''} (${requiredConfidence(result)})`,
 ): string {
-  if (!isOfLoad(result)) return sizingFinding(result);
+  if (!isOfLoad(result) || result.unstated) return sizingFinding(result);
   const { answer, nextCheaper, interrupted } = result;
   const slo = sloText(result);
   if (answer === null) {

@@ -7,6 +7,7 @@ import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
 import { greatest } from '../../src/kernel/collect.js';
 import { causeText, isBottleneck, metricChangeText } from '../advice-text.js';
 import { slownessText } from '../expectation-reason.js';
+import { searchQuestionText, searchQuestionTitle } from '../fact-text.js';
 import { otherAnswerText } from '../measured-inputs-text.js';
 import { fitTitle, frame, sentences, stacked } from './frame.js';
 import { searchPanels } from './search-panel.js';
@@ -149,6 +150,7 @@ function survivingText(faults: Search['surviving'], worstPlace: string | undefin
 export function sizingFinding(result: Search): string {
   const { answer, goal, parameter, unit } = result;
   const slo = sloText(result);
+  if (result.unstated) return searchQuestionText(result.unstated);
   if (answer !== null && result.identicalTo !== undefined)
     return `${noEffectText(result)}. Both values meet ${slo}`;
   const meets =
@@ -231,6 +233,7 @@ export function lastSteps({ variants: steps }: Search): readonly SizingStep[] {
 /** States the answer without its evidence, for example `servers = 4 is the smallest value that meets p99(users) < 90ms`. */
 export function sizingHeadline(result: Search): string {
   const { answer, goal, parameter } = result;
+  if (result.unstated) return searchQuestionTitle(result.unstated);
   if (result.identicalTo !== undefined) return noEffectText(result);
   if (answer === null && result.interrupted)
     return stoppedText(counted(lastSteps(result).length, 'value'), result);

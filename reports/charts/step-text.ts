@@ -54,6 +54,7 @@ export function briefReason(
   const when = whenText(step.followUp);
   if (when !== undefined) return when;
   if (main?.kind === 'pending') return `nodes of ${main.group} stay pending`;
+  if (main?.kind === 'unstated facts') return `needs ${main.facts.map(({ setting }) => setting).join(', ')}`;
   if (main === undefined || shown?.metric?.missing === 'growing') return undefined;
   if (isOverBudget(step)) return 'over budget';
   if (isOfSafety(main)) return reasonText(main);

@@ -1,6 +1,6 @@
 /** Words the values that a file does not state and that acted. Each line begins with the setting to write. */
-import { formatBitRate, formatCount, formatNumber, trimZeros } from '../../src/analysis/format.js';
-import { type Assumed, isOfBandwidth } from '../../src/analysis/results/assumed.js';
+import { formatCount, formatNumber, trimZeros } from '../../src/analysis/format.js';
+import type { Assumed } from '../../src/analysis/results/assumed.js';
 import { greatest } from '../../src/kernel/collect.js';
 
 export const assumedTexts = (assumed: readonly Assumed[] = []): string[] =>
@@ -12,7 +12,7 @@ export function assumedTextsOfVariants(
   preposition: string,
 ): string[] {
   const all = variants.flatMap(({ text, assumed = [] }) => assumed.map((each) => ({ ...each, text })));
-  const keyOf = (each: Assumed) => (isOfBandwidth(each) ? each.setting : `${each.setting} ${each.effect}`);
+  const keyOf = (each: Assumed) => `${each.setting} ${each.effect}`;
   return [...Map.groupBy(all, keyOf).values()].map((alike) => {
     const most = greatest(alike, ({ amount }) => amount)!;
     const isSame = alike.length === variants.length && alike.every((each) => textOf(each) === textOf(most));
@@ -36,7 +36,7 @@ export function assumedInWords(assumed: Assumed): string {
 }
 
 function textOf(
-  { setting, value, effect, event, amount }: Assumed,
+  { setting, value, effect, event, end, amount }: Assumed,
   assumption = `${setting}=${value}`,
 ): string {
   const number = amount >= 100 ? formatCount(Math.round(amount)) : trimZeros(formatNumber(amount, 2));
@@ -53,19 +53,11 @@ function textOf(
       return `${assumption}, without health checks: ${requests} went to a node that was down`;
     case 'held memory':
       return `${assumption}: requests used this memory while they waited for a thread, up to ${number} at a node`;
-    case 'started':
-      return `${assumption}: ${number} ${number === '1' ? 'node' : 'nodes'} started in this time per run`;
     case 'event':
       return `${assumption}: ${event} (${number} per run)`;
-    case 'free':
-      return `${assumption}: this work cost nothing, at a node that was ${Math.round(100 * amount)} % busy`;
     case 'waited':
       return `${assumption}: work waited, in a queue of ${number} on average`;
-    case 'sent':
-    case 'received':
-      return `${assumption}: a node ${effect} ${formatBitRate(amount)} on average`;
-    case 'used':
-    case 'used hardware':
-      return `${assumption}: a node used ${number} on average`;
+    case 'withstood':
+      return `${assumption}: the verdict is the same with ${end}`;
   }
 }

@@ -191,7 +191,7 @@ export const firstSentences = (text: string, count: number): string =>
 /** Makes a sentence of a text that starts with an ordinary word. Names such as `p99(app)` keep their case. */
 export const sentence = (text: string): string =>
   stopped(
-    /^(the|a|an|no|only|never|faults?|interrupted|stopped|lost|and)\b[ :](?!→)/.test(text)
+    /^(the|a|an|it|no|only|never|faults?|interrupted|stopped|lost|and)\b[ :](?!→)/.test(text)
       ? capital(text)
       : text,
   );

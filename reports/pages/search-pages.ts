@@ -31,6 +31,7 @@ import {
 import { collapseOf, stabilityFinding } from '../charts/stability-text.js';
 import { briefReason, isOverBudget, isTabulated, stepText, stepWarnings } from '../charts/step-text.js';
 import { capital, counted, listed, MAXIMUM_REPORTED, quantity } from '../charts/text.js';
+import { cheaperIfText } from '../fact-text.js';
 import { searchInputsText } from '../measured-inputs-text.js';
 import { measuredCell, withKey } from './metric-cells.js';
 import { aside, command, type Overview, type ResultPage, remark, sentence } from './overview.js';
@@ -153,9 +154,12 @@ function otherColumns({ kind, variants: steps, slo, deciding = slo, costUnit }: 
 }
 
 const searchWarnings = (result: Search | CheapestResult, tested: readonly (SizingStep | TestedDesign)[]) =>
-  [...(result.notes ?? []), ...stepWarnings(result.answer, tested), ...unevaluatedTexts(result)].map(
-    sentence,
-  );
+  [
+    ...(result.cheaperIf ? [cheaperIfText(result.cheaperIf)] : []),
+    ...(result.notes ?? []),
+    ...stepWarnings(result.answer, tested),
+    ...unevaluatedTexts(result),
+  ].map(sentence);
 
 /** Builds the overview that `size` and `limit` share. The table lists the tested values nearest to the answer, and the first value that fails. */
 function searchOverview(

@@ -197,12 +197,6 @@ export const WARNINGS = {
     { guesses: [{ setting: 'nodes.api.count', reason: 'The traces do not name the instances' }] },
     ({ guesses }) => guessesText(guesses),
   ),
-  'unknown settings': entry(
-    'Settings under `unknown` have no value yet.',
-    { paths: ['nodes.api.params.cores'] },
-    ({ paths }) =>
-      `This answer ignores ${paths.join(', ')}, whose ${paths.length === 1 ? 'value is unknown; set it' : 'values are unknown; set them'} in the file or with --set`,
-  ),
   'exact inputs': entry(
     'The intervals leave out the sampling error of inputs that come from measurements.',
     {},

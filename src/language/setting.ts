@@ -4,8 +4,10 @@
  *
  * The parser, the printer, the JSON Schema, the choice of an engine and the search for remedies all walk these.
  */
+
 import type { Json } from '../kernel/json.js';
 import type { Change } from '../model/change.js';
+import type { Fact } from '../model/facts.js';
 import { COUNT_MAX, type ParamConditions, type ParamSpec } from '../model/params.js';
 import type { Outside } from './outside.js';
 import type { ExpressionProblem, Read } from './problem.js';
@@ -100,7 +102,9 @@ export interface Setting {
   /** The other values that are worth trying when an expectation fails. For a key of a policy, they may depend on the calls. */
   readonly changes?: readonly Change[] | ((context: never) => readonly Change[]);
   /** For a key of a node group: how a run shows that its default acted. The result then lists it under `Assumed`. */
-  readonly evidence?: 'traffic' | 'waiting memory' | 'starts';
+  readonly evidence?: 'waiting memory';
+  /** Set if it is a fact about the machine or the product, and not a design choice. */
+  readonly fact?: Fact;
   /** What a remedy calls it, as in `the disk sync time of db`. The default is its path. */
   readonly noun?: string;
   /** The values that the compiled tier supports: all, or those that pass a test. By default, only the default compiles. */

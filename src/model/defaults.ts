@@ -10,9 +10,7 @@ export type Evidence =
   /** The parameter is the timeout of the requests, or of the handshakes, to the groups that these parameters name. */
   | { readonly timeoutOf: readonly string[]; readonly isHandshake?: true }
   /** The parameter sets the queue in front of this limit. If only the limit is stated, it accounts for the rejections. */
-  | { readonly queueOf: string }
-  /** The parameter is the time that the work of one resource takes `at` another. Its default of 0 matters if that is busy. */
-  | { readonly costOf: string; readonly at: string };
+  | { readonly queueOf: string };
 
 /** The value of the trait `defaultRules`. */
 export interface DefaultRules {

@@ -63,6 +63,7 @@ export {
   readsStoredValues,
   startsOperations,
 } from './extensions.js';
+export { asFact, CORES_FACT, type Fact } from './facts.js';
 export type { ServeOptions, Ticket, WorkOptions } from './job.js';
 export type {
   BulkMessage,

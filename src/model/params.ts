@@ -7,6 +7,7 @@
 
 import type { Duration } from '../kernel/time.js';
 import type { Change } from './change.js';
+import type { Fact } from './facts.js';
 import type { CallResult, NodeId, RequestSpec } from './message.js';
 import type { Callee } from './policy.js';
 import type { Process } from './process.js';
@@ -14,9 +15,13 @@ import type { StructuredSpec } from './structured.js';
 
 /**
  * The definition of one parameter. The field `none` is set by {@link orNone}, and is the value that turns the feature
- * off. `withChanges` sets the field `changes`.
+ * off. `withChanges` sets the field `changes`, and `asFact` the field `fact`.
  */
-export type ParamSpec = KindSpec & { readonly none?: number; readonly changes?: readonly Change[] };
+export type ParamSpec = KindSpec & {
+  readonly none?: number;
+  readonly changes?: readonly Change[];
+  readonly fact?: Fact;
+};
 
 type Values = Readonly<Record<string, unknown>>;
 

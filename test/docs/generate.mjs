@@ -10,6 +10,7 @@ import { dirname, join } from 'node:path';
 import { schemaText } from '../../dist/src/scenario/schema-text.js';
 import { cliPage } from '../reference/cli.mjs';
 import { compiledPage } from '../reference/compiled.mjs';
+import { factsPage } from '../reference/facts.mjs';
 import { languagePages } from '../reference/language.mjs';
 import { modelApiPage } from '../reference/model-api.mjs';
 import { modelPages } from '../reference/models.mjs';
@@ -28,6 +29,7 @@ const pages = {
   'results.md': resultsPage(),
   'warnings.md': warningsPage(),
   'compiled.md': compiledPage(),
+  'facts.md': factsPage(),
   'cli.md': cliPage(),
   'model-api.md': modelApiPage(),
 };

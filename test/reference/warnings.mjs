@@ -34,6 +34,7 @@ const ACTIONS = {
     'Shorten the run, simulate a part of the load, or state the limit that the real system has. See [guards](../explanation/verdicts.md#guards).',
   stopped: 'Remove the cause that the output names.',
   lost: 'Report the error with the scenario and the seed.',
+  'unstated facts': 'State the real value of each [fact](../explanation/defaults.md#unstated-facts).',
   'inputs incomplete': 'Repeat the command, and let it finish.',
   interrupted: 'Repeat the command, and let it finish.',
   shortened: 'Repeat the command, and let it finish.',

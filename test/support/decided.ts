@@ -6,7 +6,7 @@ import { runOne, runProcedureWith } from '../../src/experiment/run-one.js';
 import { SEEDS } from '../../src/experiment/verdict/constants.js';
 import { chooseTimes } from '../../src/experiment/verdict/times/horizon.js';
 import { trialOf } from '../../src/experiment/verdict/trials.js';
-import { type Decision, decide } from '../../src/experiment/verdict/verdict.js';
+import { type Decision, decide, type Question } from '../../src/experiment/verdict/verdict.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { models as builtin } from './small-scenario.js';
 
@@ -21,10 +21,14 @@ export function decidedBy(
   runs?: number,
   models = builtin,
   budget?: number,
+  facts?: Question['facts'],
 ): Decision {
   const hasFixedRuns = runs !== undefined;
   const seeds = seedsOf(scenario.seed, runs ?? SEEDS.max);
   const timed = runProcedureWith(chooseTimes(scenario, models), run);
   const measured = runProcedureWith(trialOf(timed, models, seeds, hasFixedRuns ? undefined : {}), run);
-  return runProcedureWith(decide({ scenario, models, hasFixedRuns, budget }, measured), run);
+  return runProcedureWith(
+    decide({ scenario, models, hasFixedRuns, budget, ...(facts && { facts }) }, measured),
+    run,
+  );
 }

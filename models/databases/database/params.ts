@@ -1,6 +1,7 @@
 /** Parameters, measures and conditions of `database`. */
 
 import {
+  asFact,
   change,
   choice,
   count,
@@ -30,9 +31,17 @@ import { checkTableRecovery, tableRecoveryParams } from './dropped-table/params.
 import { migration } from './migration/settings.js';
 
 const definitions = {
-  service: shared.serviceByOperation(
-    '1ms',
-    'This is the query time, for which the request occupies a core. In a transaction, each `read` and each `write` takes this time. A commit also waits for the disk',
+  service: asFact(
+    shared.serviceByOperation(
+      '1ms',
+      'This is the query time, for which the request occupies a core. In a transaction, each `read` and each `write` takes this time. A commit also waits for the disk',
+    ),
+    {
+      range: ['200us', '5ms'],
+      source: 'From a cached read by primary key to a query that joins a few tables through indexes',
+      seenIn: 'cores',
+      noun: 'service time',
+    },
   ),
   servicePerItem: shared.servicePerItem(),
   cores: shared.cores('unlimited'),

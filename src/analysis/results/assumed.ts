@@ -7,28 +7,26 @@ export const EFFECTS = [
   'held memory',
   'rejected',
   'sent to a node that is down',
-  'used hardware',
-  'sent',
-  'received',
-  'started',
   'event',
-  'free',
   'load',
   'waited',
-  'used',
+  'withstood',
 ] as const;
 
 const assumedValue = record('An unstated value that acted.', {
   setting: text('The path at which the file can state the value, as for --set.'),
   value: text('The assumed value, in the notation of scenario files.'),
   effect: oneOf(
-    'What was observed. `used hardware` and `used` refer to an unlimited capacity, `sent` and `received` to unlimited bandwidth, `free` to work without a cost at a busy node, and `load` to keys or shares of operations.',
+    'What was observed. `load` refers to keys or shares of operations. `withstood` marks a fact that moves a metric, but not the verdict.',
     EFFECTS,
   ),
   event: text('For the effect `event`, the name under which the model records it.').exactOptional(),
+  end: text(
+    'For the effect `withstood`, the end of the ordinary range at which the verdict also holds.',
+  ).exactOptional(),
   at: text('In a search, the tested value at which it acted, if that is not the answer.').exactOptional(),
   amount: number(
-    'The mean over the runs. It is a number of requests or events in a whole run, including the warm-up for timeouts. For `waited` it is the mean queue length, for `held memory` the longest queue of a node, for an unlimited capacity the mean units in use at the busiest node, for unlimited bandwidth its bytes per second, for `free` its utilisation, and for `load` it is 1.',
+    'The mean over the runs. It is a number of requests or events in a whole run, including the warm-up for timeouts. For `waited` it is the mean queue length, for `held memory` the longest queue of a node, and for `load` and `withstood` it is 1.',
   ),
 });
 
@@ -38,7 +36,3 @@ export const assumed = list(
 ).exactOptional();
 
 export type Assumed = TypeOf<typeof assumedValue>;
-
-export const DIRECTIONS: readonly Assumed['effect'][] = ['sent', 'received'];
-
-export const isOfBandwidth = ({ effect }: Assumed): boolean => DIRECTIONS.includes(effect);

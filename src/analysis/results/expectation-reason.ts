@@ -15,6 +15,7 @@ import {
   verdict,
   worded,
 } from './definition.js';
+import { factQuestions } from './facts.js';
 import { pauseFields } from './pods.js';
 import { growingBacklog } from './steadiness.js';
 import { movedInputs } from './uncertainty.js';
@@ -94,6 +95,9 @@ export const expectationReason = z
         explanation,
       },
     ),
+    worded('unstated facts', 'It passes with some ordinary values of unstated facts, but not with others.', {
+      facts: factQuestions,
+    }),
     worded('periods', 'The cost depends on scheduled work, and the runs do not cover whole periods of it.', {
       job: text('The group and the scheduled operation, such as cron.report.'),
       ...range,

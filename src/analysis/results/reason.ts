@@ -1,4 +1,5 @@
 /** The reasons why runs or hunts do not pass. `reports/reason-text.ts` turns them into sentences. */
+
 import * as z from 'zod';
 import {
   count,
@@ -14,6 +15,7 @@ import {
   worded,
 } from './definition.js';
 import { expectation } from './expectation.js';
+import { factQuestions } from './facts.js';
 import { dormant, moving, noReceiver, overcommitted, pending, resizing } from './machines.js';
 import { crashLoopFields, leakFields } from './pods.js';
 import { growingBacklog } from './steadiness.js';
@@ -106,6 +108,9 @@ export const reason = z
     ),
     worded('stopped', 'Runs were stopped before their end, for example by an exception.', unfinished),
     worded('lost', 'Runs ended with an internal error.', unfinished),
+    worded('unstated facts', 'The verdict would rest on facts that the file does not state.', {
+      facts: factQuestions,
+    }),
     worded('inputs incomplete', 'A run with varied inputs did not finish, so intervals are too narrow.', {}),
     interruption,
     worded('shortened', 'The command was stopped during its first run.', {

@@ -25,6 +25,7 @@ import {
   verdict,
 } from './definition.js';
 import { expectation } from './expectation.js';
+import { searchQuestion } from './facts.js';
 import { interruption, reasons } from './reason.js';
 import { evaluated, row } from './result.js';
 import { sensitivity } from './sensitivity.js';
@@ -295,6 +296,12 @@ export const sizingResult = record('Output of foretell size.', {
   curve,
   ...bottleneckFields,
   uncertainty: searchUncertainty.exactOptional(),
+  unstated: searchQuestion.exactOptional(),
+  cheaperIf: searchQuestion
+    .describe(
+      'Present if a cheaper value than the answer passes with other ordinary values of unstated facts.',
+    )
+    .exactOptional(),
   sensitivity: sensitivity.exactOptional(),
   notes,
   assumed,

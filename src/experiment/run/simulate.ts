@@ -42,6 +42,7 @@ import type { Observer, SampledPeriod } from '../../sim/world/observer.js';
 import type { WorldView } from '../../sim/world/options.js';
 import { StoredValues } from '../../sim/world/stored-values.js';
 import { createTrace, type Trace } from '../../sim/world/trace.js';
+import { TRAFFIC_OF_NODES } from '../../sim/world/wire/sizes.js';
 import { trafficObserver } from '../../sim/world/wire/traffic.js';
 import type { World } from '../../sim/world/world.js';
 import { bordersOf, faultEvents, gridOf } from './grid.js';
@@ -447,7 +448,9 @@ function observe(world: World, current: () => Scenario, needs: Needs, { historie
   world.storedValues = storedValuesOf(scenario.nodes, world);
   sampleConnections(world);
   const billing = billingOf(current, world);
-  const traffic = scenario.unstated?.some(({ watch }) => watch?.kind === 'traffic') && trafficObserver(world);
+  const traffic =
+    scenario.unstated?.some(({ watch }) => watch?.kind === 'fact' && watch.seenIn === TRAFFIC_OF_NODES) &&
+    trafficObserver(world);
   const own = [billing?.observer, traffic].flatMap((observer) =>
     observer ? { observer, expectations: [], needsAll: false } : [],
   );

@@ -15,9 +15,11 @@ import { type Stock, stocksOf, stocksUntil } from '../../analysis/record/stocks.
 import type { RunRecord } from '../../analysis/run-record.js';
 import { UsageError } from '../../kernel/thrown.js';
 import type { Instant } from '../../kernel/time.js';
+import { isFact } from '../../scenario/defaults/facts.js';
 import { type Expectation, evaluate } from '../../scenario/expectations/index.js';
 import { datasetsIn } from '../../scenario/family.js';
 import type { Episodes } from './episodes.js';
+import { type FactUse, useOfFact } from './fact-use.js';
 import type { Impact } from './impact.js';
 import { endOfPlans } from './model-plans.js';
 import { recoveryOf } from './outage.js';
@@ -62,6 +64,8 @@ export interface RunSummary
   readonly episodes?: Episodes;
   /** What each entry of the scenario's `unstated` did. */
   readonly effects?: readonly Effects[] | undefined;
+  /** For each of those entries that is a fact, how much it was used. */
+  readonly facts?: readonly FactUse[] | undefined;
   /** The data that the datasets of model families collected from the run, by dataset name. */
   readonly collected: ReadonlyMap<string, unknown>;
   /** The evaluations of the scenario's expectations, in the scenario's order. */
@@ -132,6 +136,7 @@ export function summarise(
         recoveredAt: recoveryOf(scenario, record, endOfPlans(scenario, record)),
       }),
     effects: scenario.unstated?.map((each) => effectsOf(each, record, metrics)),
+    facts: scenario.unstated?.filter(isFact).map(({ group, watch }) => useOfFact(group, watch, record)),
     collected,
     evaluations,
     informational,

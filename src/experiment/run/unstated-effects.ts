@@ -1,16 +1,13 @@
 /** Measures what the unstated values of a scenario did in one run. */
 
-import { type Metrics, timeOf } from '../../analysis/metrics/metrics.js';
-import { nodesIn } from '../../analysis/metrics/of-record.js';
-import { resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
-import { evidenceIn, isRecorded, resultOf } from '../../analysis/observed.js';
-import { measuredPeriod } from '../../analysis/record/grid.js';
+import type { Metrics } from '../../analysis/metrics/metrics.js';
+import { resourcesIn } from '../../analysis/metrics/resource.js';
+import { evidenceIn } from '../../analysis/observed.js';
 import type { Assumed } from '../../analysis/results/assumed.js';
 import type { FailedCalls, RunRecord } from '../../analysis/run-record.js';
-import { greatest, sumOf } from '../../kernel/collect.js';
+import { sumOf } from '../../kernel/collect.js';
 import type { Unstated } from '../../scenario/defaults/unstated.js';
 import { SLOTS } from '../../sim/world/listener.js';
-import { TRAFFIC } from '../../sim/world/wire/traffic.js';
 
 /** The amount of each effect that one value had. */
 export type Effects = Partial<Record<Assumed['effect'], number>>;
@@ -25,15 +22,12 @@ export function effectsOf({ group, watch }: Unstated, record: RunRecord, metrics
     resourcesIn(metrics).find((of) => of.group === group && of.name === name);
   switch (watch?.kind) {
     case undefined:
+    case 'fact':
       return {};
     case 'load':
       return { load: 1 };
     case 'waiting memory':
       return { 'held memory': record.pods?.find((of) => of.group === group)?.memory?.waiting ?? 0 };
-    case 'starts':
-      return { started: record.deployments?.find((of) => of.group === group)?.starts ?? 0 };
-    case 'traffic':
-      return (isRecorded(record, TRAFFIC) && resultOf(record, TRAFFIC).get(group)) || {};
     case 'balancer':
       return {
         'sent to a node that is down': failed('refused', ({ callee }) => watch.callees.includes(callee)),
@@ -48,18 +42,6 @@ export function effectsOf({ group, watch }: Unstated, record: RunRecord, metrics
       const condition = record.conditions.find((of) => of.group === group && of.condition === watch.name);
       const observed = evidenceIn(record).filter((of) => of.group === group && of.name === watch.name);
       return { event: condition?.times ?? sumOf([...counters, ...observed], ({ value }) => value) };
-    }
-    case 'unlimited': {
-      const busiest =
-        (greatest(
-          nodesIn(record.timeSeries, group, watch.resource, measuredPeriod(metrics)),
-          ({ busy }) => busy,
-        )?.busy ?? 0) / Math.max(1, timeOf(metrics, 'always'));
-      return watch.isHardware ? { 'used hardware': busiest } : { used: busiest };
-    }
-    case 'free': {
-      const resource = resourceOf(watch.resource);
-      return resource && resourceOf(watch.work)?.offered ? { free: utilisationOf(resource) ?? 0 } : {};
     }
     case 'limit': {
       const resource = resourceOf(watch.resource);

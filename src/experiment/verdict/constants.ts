@@ -121,6 +121,27 @@ export const OBSERVATIONS_MIN = 200;
 /** A bound that holds over a stated duration gets a warning if an outage misses it by this share. */
 export const DILUTION_MIN = 0.2;
 
+/** The check of uncertain inputs. */
+export const INPUTS = {
+  /** A fact costs no run if it could take at most this share of the distance to every bound and timer. */
+  far: 0.1,
+  /** A few runs show a failure if they use this multiple of a bound. */
+  clearMiss: 2,
+  /** The search for a turning point takes a few runs for a pass if they use at most this share of each bound. */
+  clearPass: 0.95,
+  /** That search leaves an unlimited or free default by this factor at a time. */
+  stride: 4,
+  /** It ends when its next step would be less than this factor, or after this many steps. */
+  precision: 1.05,
+  stepsMax: 16,
+  /** Each question costs a search, and the answers to the first ones often settle the others. */
+  questionsMax: 3,
+  /** The answer of a search rests on a fact that can move it by more than this factor. */
+  answerTolerance: 1.1,
+  /** A search stops raising the load once a node uses this multiple of the low end of an unlimited capacity. */
+  overload: 4,
+} as const;
+
 export const ERROR_BUDGET = {
   /** The share of the periods that must meet the target, because their mean hides a bad one. */
   periodsShare: 0.9,

@@ -109,6 +109,8 @@ export interface Question extends Purpose {
   readonly sampleWork?: number | undefined;
   /** Selects the reasons that a search reports apart from its verdict. They do not end the procedure. */
   readonly isApart?: (reason: Reason) => boolean;
+  /** Unstated facts are `given` for the values that a search passes by. If they are only `checked`, a question has no turning point. */
+  readonly facts?: 'given' | 'checked';
   /** Set if the decision only chooses the next value of a search. A later miss of one seed is then not confirmed. */
   readonly isScouting?: boolean;
 }

@@ -4,22 +4,26 @@
  * `times/horizon.ts` has chosen the times. The verdict completes the sample, and then probes other times.
  */
 
+import type { Assumed } from '../../analysis/results/assumed.js';
 import type { FollowUp } from '../../analysis/results/follow-up.js';
 import type { Reason } from '../../analysis/results/reason.js';
 import type { ExpectationResult, Result } from '../../analysis/results/result.js';
 import { worst } from '../../analysis/verdict.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Override } from '../../scenario/settings.js';
-import { timeSettings } from '../run/other-times.js';
+import { timeSettings, withTimes } from '../run/other-times.js';
+import type { RunSummary } from '../run/summary.js';
 import { addedWorkOf, ceilingOf } from './budget.js';
 import { FLOOR } from './constants.js';
 import { operationsOf } from './evaluator.js';
+import { assumedOf, checkFacts, type Decider, type FactFindings } from './inputs/facts.js';
 import { distantJobs } from './probes/distant-jobs.js';
 import { type Findings, firmReasonsOf, withFacts } from './probes/findings.js';
 import { laterPeriods } from './probes/later-periods.js';
 import { movedFaults } from './probes/moved-faults.js';
 import { guardReasons, isAwaited, isFailure, type Outcome, verdictOfReason } from './reasons.js';
-import { sample } from './sample.js';
+import { repeated, sample } from './sample.js';
+import { chooseTimes, hasOpenTimes } from './times/horizon.js';
 import {
   costOf,
   type Inquiry,
@@ -45,6 +49,8 @@ export interface Decision extends Outcome {
   readonly settings: readonly Override[];
   /** Whether some results are not those of the measured period, in which they had nothing to check. */
   readonly hasOtherResults: boolean;
+  /** The unstated facts that move a metric, but not the verdict. */
+  readonly assumed?: readonly Assumed[];
 }
 
 interface Conclusion extends Required<Findings> {
@@ -57,6 +63,35 @@ const PROBES = [laterPeriods, distantJobs, movedFaults];
 
 /** Decides a scenario from the first runs of its measured period. */
 export function* decide(question: Question, first: Trial): Procedure<Decision> {
+  const runs: Pick<RunSummary, 'facts'>[] = [];
+  const decision = yield* watched(decideAsSimulated(question, first), ({ facts }) => runs.push({ facts }));
+  if (first.scenario.timing === undefined || question.isReplay || question.facts === 'given') return decision;
+  const found = yield* checkFacts(question, decision, runs, (change) =>
+    decideChanged(question, first, change),
+  );
+  return withFindings(decision, found);
+}
+
+/** The verdict of a variant, from the same first seed. It has times of its own if the file leaves them out. */
+function* decideChanged(
+  question: Question,
+  first: Trial,
+  change: Parameters<Decider>[0],
+): Procedure<Decision> {
+  const stated = change(question.scenario);
+  const scenario = hasOpenTimes(stated)
+    ? yield* chooseTimes(stated, question.models, question)
+    : change(withTimes(first.scenario, {}));
+  const own = { ...question, scenario: stated, stopping: { ...question.stopping, isScreening: true } };
+  const measured = yield* repeated(first, scenario, {
+    ...own,
+    isScreening: true,
+    workLeft: ceilingOf(scenario),
+  });
+  return yield* decideAsSimulated(own, measured);
+}
+
+function* decideAsSimulated(question: Question, first: Trial): Procedure<Decision> {
   const { hasFixedRuns, stopping, budget = Infinity } = question;
   const { scenario, evaluator } = first;
   if (scenario.timing === undefined || question.isReplay || !isComplete(first))
@@ -137,6 +172,25 @@ function decisionOf(
   };
 }
 
+/** A question takes the place of the verdict. */
+function withFindings(decision: Decision, { questions: facts, withstood }: FactFindings): Decision {
+  const assumed = withstood.map((end) => assumedOf(end, decision.shown.scenario));
+  if (facts.length === 0) return assumed.length === 0 ? decision : { ...decision, assumed };
+  const reason = { kind: 'unstated facts', facts } as const;
+  const expectations = decision.expectations.map((each): ExpectationResult => {
+    const own = facts.filter(({ expectations }) => expectations.includes(each.text));
+    return own.length === 0 ? each : { ...each, verdict: 'inconclusive', reason: { ...reason, facts: own } };
+  });
+  return {
+    ...decision,
+    verdict: 'inconclusive',
+    reasons: [reason],
+    expectations,
+    hasOtherResults: true,
+    assumed,
+  };
+}
+
 const asCutShort = (result: ExpectationResult): ExpectationResult =>
   result.verdict === 'pass' && result.metric ? { ...result, isCutShort: true } : result;
 
@@ -160,8 +214,10 @@ export function decided(result: Result, decision: Decision | undefined): Result 
   if (decision === undefined) return result;
   const { followUp } = decision;
   const isOwn = ({ kind }: Reason) => kind === 'expectation' || kind === 'inputs incomplete';
+  const asks = decision.reasons.some(({ kind }) => kind === 'unstated facts');
   const hasInputs =
-    result.uncertainty !== undefined || result.reasons.some(({ kind }) => kind === 'inputs incomplete');
+    !asks &&
+    (result.uncertainty !== undefined || result.reasons.some(({ kind }) => kind === 'inputs incomplete'));
   const reasons = hasInputs
     ? [...result.reasons.filter(isOwn), ...decision.reasons.filter((each) => !isOwn(each))]
     : decision.reasons;
@@ -172,6 +228,8 @@ export function decided(result: Result, decision: Decision | undefined): Result 
     ...(decision.expectations.some(({ isCutShort }) => isCutShort) && {
       expectations: result.expectations.map(asCutShort),
     }),
+    ...(asks && { expectations: decision.expectations }),
+    ...(decision.assumed?.length && { assumed: [...(result.assumed ?? []), ...decision.assumed] }),
     ...(Object.keys(followUp).length > 0 && { followUp }),
   };
 }

@@ -71,7 +71,9 @@ export async function sizeSeveral(
   });
   if (result.interrupted) return exitUnlessInterrupted('inconclusive');
   if (result.answer !== null) return EXIT.pass;
-  return result.variants.some(({ verdict }) => verdict === 'inconclusive') ? EXIT.inconclusive : EXIT.fail;
+  return result.unstated || result.variants.some(({ verdict }) => verdict === 'inconclusive')
+    ? EXIT.inconclusive
+    : EXIT.fail;
 }
 
 function axesOf(search: Search, varied: readonly string[]): readonly GridAxis[] {

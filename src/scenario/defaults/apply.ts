@@ -62,7 +62,7 @@ function withValues(scenario: Scenario, unstated: readonly Unstated[], use: 'ord
 }
 
 /** Returns a copy with the value at the path. The value `undefined` removes the last key. */
-function withValueAt(data: unknown, [key, ...below]: readonly string[], value: unknown): unknown {
+export function withValueAt(data: unknown, [key, ...below]: readonly string[], value: unknown): unknown {
   if (key === undefined) return value;
   const copy: Record<string, unknown> = { ...(data as object) };
   copy[key] = withValueAt(copy[key], below, value);

@@ -1,15 +1,18 @@
-/** The unstated keys of a node group whose declarations say how a run shows that they acted. */
+/** The unstated keys of a node group that are facts, or whose declarations say how a run shows that they acted. */
+
 import { printMemory } from '../../language/pod-quantity.js';
+import { printValue } from '../../language/print-settings.js';
 import { leavesOf, type Setting } from '../../language/setting.js';
+import type { Fact } from '../../model/facts.js';
 import { THREADS } from '../../sim/pods/resources.js';
+import { TRAFFIC_OF_NODES } from '../../sim/world/wire/sizes.js';
 import { NODE } from '../keys/node.js';
 import { visible } from '../read/params.js';
 import type { NodeGroup, Scenario } from '../scenario.js';
 import { sizesIn } from '../sizes.js';
 import type { Models } from '../source.js';
+import { watchOfFact } from './facts.js';
 import type { IsStated, Unstated } from './unstated.js';
-
-type Evidence = NonNullable<Setting['evidence']>;
 
 export function unstatedNodeKeys(
   scenario: Scenario,
@@ -18,21 +21,32 @@ export function unstatedNodeKeys(
 ): readonly Unstated[] {
   const sizes = [...(sizesIn(scenario, models)?.values() ?? [])];
   const hasSizes = sizes.some((each) => each.requestSize ?? each.responseSize);
-  /** The value that applies, or `undefined` if this file cannot have such evidence. */
-  const assumed = (evidence: Evidence, setting: Setting, { model, params, runtime }: NodeGroup) => {
-    if (evidence === 'traffic' && !hasSizes) return undefined;
-    if (evidence !== 'waiting memory') return String(setting.default ?? 'unlimited');
-    const hasThreads = models.get(model)!.resources?.(visible(params))[THREADS] !== undefined;
-    return hasThreads && runtime?.memory?.perRequest ? printMemory(runtime.memory.perRequest) : undefined;
-  };
   return scenario.nodes.flatMap((group) =>
     leavesOf(NODE, group).flatMap(([key, setting]): Unstated[] => {
-      const { evidence } = setting;
       const path = key.split('.');
-      const text = evidence && !isStated('nodes', group.name, ...path) && assumed(evidence, setting, group);
-      return evidence && text
-        ? [{ section: 'nodes', group: group.name, path, text, watch: { kind: evidence } }]
-        : [];
+      if (!(setting.fact ?? setting.evidence) || isStated('nodes', group.name, ...path)) return [];
+      // Without sizes, a message takes no bandwidth.
+      if (setting.fact?.seenIn === TRAFFIC_OF_NODES && !hasSizes) return [];
+      const own = setting.fact ? ofFact(setting, setting.fact, path, group) : ofWaitingMemory(group, models);
+      return own ? [{ section: 'nodes', group: group.name, path, ...own }] : [];
     }),
   );
+}
+
+type Described = Pick<Unstated, 'text' | 'watch'>;
+
+function ofFact(setting: Setting, fact: Fact, path: readonly string[], group: NodeGroup): Described {
+  const value = path.reduce((outer: object, key) => Reflect.get(outer, key), group);
+  const kind = fact.seenIn === TRAFFIC_OF_NODES ? 'bandwidth' : setting.kind;
+  return {
+    text: String(printValue(value, setting) ?? 'unlimited'),
+    watch: watchOfFact({ ...(setting.noun && { noun: setting.noun }), ...fact }, kind, value),
+  };
+}
+
+function ofWaitingMemory({ model, params, runtime }: NodeGroup, models: Models): Described | undefined {
+  const { perRequest = 0 } = runtime?.memory ?? {};
+  if (perRequest === 0 || models.get(model)!.resources?.(visible(params))[THREADS] === undefined)
+    return undefined;
+  return { text: printMemory(perRequest), watch: { kind: 'waiting memory' } };
 }

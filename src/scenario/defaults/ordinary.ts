@@ -15,7 +15,7 @@ import { type ModelOf, unstatedBalancers } from './balance.js';
 import { type NeedOfKeys, unstatedKeys } from './keys.js';
 import { unstatedNodeKeys } from './node-keys.js';
 import { type Describe, offeredBy } from './operations.js';
-import { unstatedParams } from './params.js';
+import { unknownPools, unstatedParams } from './params.js';
 import { unstatedTimeouts } from './timeouts.js';
 import type { IsStated, Unstated } from './unstated.js';
 
@@ -45,6 +45,7 @@ export function withOrdinaryDefaults(
     ...keys.unstated,
     ...clients.flatMap((each) => unstatedLoad(each, scenario, (name) => groups.get(name), isStated)),
     ...nodes.flatMap((each) => unstatedParams(each, scenario, models, isStated)),
+    ...unknownPools(scenario),
     ...unstatedNodeKeys(scenario, models, isStated),
   ];
   return {

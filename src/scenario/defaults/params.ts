@@ -1,19 +1,38 @@
-/** The unstated parameters of a node group that limit its work, or that leave it unlimited. */
+/** The unstated parameters of a node group that limit its work, or that are facts. */
 
 import { connectionLimit } from '../../model/connections.js';
 import { defaultRules, type Evidence } from '../../model/defaults.js';
+import { CORES_FACT, type Fact } from '../../model/facts.js';
 import type { ParamSpec } from '../../model/params.js';
+import { poolNameOf } from '../../sim/calls/limit.js';
+import { unusedParams } from '../applies-when.js';
 import { groupsNamed } from '../called-groups.js';
 import { paramTree } from '../print.js';
 import { visible } from '../read/params.js';
 import { sharesCores } from '../resized.js';
 import type { NodeGroup, Scenario } from '../scenario.js';
 import type { Models } from '../source.js';
+import { watchOfFact } from './facts.js';
 import type { IsStated, Unstated, Watch } from './unstated.js';
+
+/** For threads and pools that the file lists as `unknown`. */
+const UNKNOWN_LIMIT: Fact = {
+  range: [1, 200],
+  source: 'From one synchronous worker to the threads of Tomcat',
+};
+
+/** The pools that the file lists as `unknown`. */
+export const unknownPools = ({ nodes, unknown = [] }: Scenario): readonly Unstated[] =>
+  unknown.flatMap((setting): Unstated[] => {
+    const [, group = '', callee] = /^nodes\.([^.]+)\.calls\.([^.]+)\.limit$/.exec(setting) ?? [];
+    if (callee === undefined || !nodes.some(({ name }) => name === group)) return [];
+    const watch = watchOfFact({ ...UNKNOWN_LIMIT, noun: poolNameOf(callee, false) }, 'count', Infinity);
+    return [{ section: 'nodes', group, path: ['calls', callee, 'limit'], text: 'none', watch }];
+  });
 
 export function unstatedParams(
   group: NodeGroup,
-  { nodes }: Scenario,
+  { nodes, unknown = [] }: Scenario,
   models: Models,
   isStated: IsStated,
 ): readonly Unstated[] {
@@ -23,14 +42,12 @@ export function unstatedParams(
   const namedBy = (param: string) => groupsNamed(params[param] ?? false);
   const paramsOf = (other: string) => visible(nodes.find((each) => each.name === other)?.params ?? {});
   const declared = events?.(visible(params), (param) => namedBy(param).map(paramsOf)) ?? {};
-  // A number of threads implies a core for each. A CPU limit or a machine also says how much processor time there is.
-  const hasProcessors =
-    Number.isFinite(params.threads) ||
-    resources?.limits.cpu !== undefined ||
-    sharesCores(group, nodes, models);
+  // A CPU limit or a machine says how much processor time there is.
+  const hasProcessors = resources?.limits.cpu !== undefined || sharesCores(group, nodes, models);
+  const preset = model.like?.[String(params.like)] ?? {};
+  const unused = unusedParams(model, params).map(({ param }) => param);
   const watchFor = (param: string, evidence: Evidence): Watch | undefined => {
     if (typeof evidence === 'string') return { kind: 'event', name: evidence };
-    if ('costOf' in evidence) return { kind: 'free', work: evidence.costOf, resource: evidence.at };
     if ('timeoutOf' in evidence) {
       const { timeoutOf, isHandshake } = evidence;
       return {
@@ -44,17 +61,27 @@ export function unstatedParams(
     const isLimited = isStated('nodes', name, 'params', limit) && params[limit] !== Infinity;
     return isLimited ? watchOf(limit, model.params[limit]) : undefined;
   };
-  const watchOf = (param: string, { changes = [] }: ParamSpec): Watch | undefined => {
+  const watchOf = (param: string, { kind, fact, changes = [] }: ParamSpec): Watch | undefined => {
     const capacity = params[param];
     const evidence = declared[param];
     if (evidence === false) return undefined;
-    if (evidence !== undefined && capacity !== Infinity) return watchFor(param, evidence);
     const { resource, role } = changes.find((each) => each.resource !== undefined) ?? {};
+    const isHardware = role === 'hardware' && kind === 'count';
+    if (isHardware && capacity === Infinity && hasProcessors) return undefined;
+    const isUnknown = kind === 'count' && unknown.includes(`nodes.${name}.params.${param}`);
+    const own =
+      fact ??
+      (capacity === Infinity && (isHardware || isUnknown)
+        ? { ...(isHardware ? CORES_FACT : UNKNOWN_LIMIT), ...(resource && { seenIn: resource }) }
+        : undefined);
+    if (own)
+      return unused.includes(param)
+        ? undefined
+        : { ...watchOfFact(own, kind, capacity), ...(param in preset && { isOfProduct: true }) };
+    if (evidence !== undefined && capacity !== Infinity) return watchFor(param, evidence);
     if (resource === undefined || typeof capacity !== 'number') return undefined;
     const limitsHandshakes = resource === 'connections' && connectionLimit.of(model) !== undefined;
-    if (capacity < Infinity) return { kind: 'limit', resource, capacity, limitsHandshakes };
-    const isHardware = role === 'hardware';
-    return isHardware && hasProcessors ? undefined : { kind: 'unlimited', resource, isHardware };
+    return capacity < Infinity ? { kind: 'limit', resource, capacity, limitsHandshakes } : undefined;
   };
   return Object.entries<ParamSpec>(model.params).flatMap(([param, spec]): Unstated[] => {
     const watch = watchOf(param, spec);

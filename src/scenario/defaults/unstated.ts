@@ -14,6 +14,18 @@ export interface Unstated {
   readonly watch?: Watch | undefined;
 }
 
+/** A fact with its values, as a count, in bytes per second or in ns. See `model/facts.ts`. */
+export interface FactWatch extends Record<'seenIn' | 'noun', string | undefined> {
+  readonly kind: 'fact';
+  readonly unit: 'count' | 'bandwidth' | 'duration';
+  /** The value that is simulated. For a distribution it is the mean. */
+  readonly ordinary: number;
+  readonly unfavourable: number;
+  readonly favourable: number;
+  /** Set if the value is that of a named product, so a failure does not rest on a guess. */
+  readonly isOfProduct?: true;
+}
+
 export type Watch =
   /** Requests to these groups, or their handshakes, reach this timeout. */
   | {
@@ -31,16 +43,9 @@ export type Watch =
       readonly capacity: number;
       readonly limitsHandshakes: boolean;
     }
-  /** A node uses more than one unit of an unlimited resource on average. */
-  | { readonly kind: 'unlimited'; readonly resource: string; readonly isHardware: boolean }
-  /** The resource `work` has work that costs nothing at another resource, which is busy. */
-  | { readonly kind: 'free'; readonly work: string; readonly resource: string }
+  | FactWatch
   /** Work uses memory while it waits for a thread. */
   | { readonly kind: 'waiting memory' }
-  /** The nodes transfer data without a limit on their bandwidth. */
-  | { readonly kind: 'traffic' }
-  /** Nodes are started or restarted. */
-  | { readonly kind: 'starts' }
   /** The model records this counter or condition, or an observer reports it. */
   | { readonly kind: 'event'; readonly name: string }
   /** The value describes the load, so it acts in every run. */

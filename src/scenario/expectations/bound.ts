@@ -28,6 +28,8 @@ export interface StationPart {
   readonly statistic: 'wait' | 'sojourn';
   /** Set if a bound on utilisation applies to the busiest of these resources. `resource` is then the first of them. */
   readonly among?: readonly string[];
+  /** Set if a bound on utilisation names no resource. */
+  readonly isOfBusiest?: true;
 }
 
 export interface Bound extends Compared {

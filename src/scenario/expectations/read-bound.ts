@@ -411,12 +411,13 @@ function impliedResource(
   statistic: StationPart['statistic'] | undefined,
   specs: Readonly<Record<string, Resource>>,
   meters: readonly string[],
-): Pick<StationPart, 'resource' | 'among'> {
+): Pick<StationPart, 'resource' | 'among' | 'isOfBusiest'> {
   const names = Object.keys(specs);
   const limited = names.filter((name) => specs[name]!.servers < Infinity);
   if (kind === 'utilisation') {
     const among = [...limited, ...meters];
-    if (among.some((name) => name !== names[0])) return { resource: among[0]!, among };
+    const others = among.some((name) => name !== names[0]) && { resource: among[0]!, among };
+    return { resource: names[0]!, ...others, isOfBusiest: true };
   }
   const isOfQueue = kind === 'queue' || kind === 'delayed' || statistic === 'wait';
   return {

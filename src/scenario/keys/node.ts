@@ -9,6 +9,7 @@ import { DEFECTS } from '../../sim/deployments/defects.js';
 import { LIFECYCLE } from '../../sim/deployments/lifecycle.js';
 import { POD } from '../../sim/pods/resources.js';
 import { CONNECTIONS } from '../../sim/world/server-connections.js';
+import { TRAFFIC_OF_NODES } from '../../sim/world/wire/sizes.js';
 import { PLACEMENT_OF_NODES } from '../places/keys.js';
 import { PRICES } from '../price.js';
 import { NEVER } from './never.js';
@@ -20,6 +21,11 @@ const DISK = settings({
     default: '1ms',
     changes: [change.work()],
     noun: 'disk sync time',
+    fact: {
+      range: ['100us', '3ms'],
+      source: 'From a local NVMe disk to a network volume of SSDs',
+      seenIn: 'disk sync',
+    },
     compiles: true,
   },
   onCrash: {
@@ -114,7 +120,11 @@ export const NODE = settings({
         type: ['string', 'number', 'object'],
       }),
     ),
-    evidence: 'traffic',
+    fact: {
+      range: ['1Gbps', '100Gbps'],
+      source: 'The baseline bandwidths of machines of Amazon EC2, from about 1 Gbit/s for two vCPUs',
+      seenIn: TRAFFIC_OF_NODES,
+    },
     changes: [MORE_BANDWIDTH],
   },
   requestSize: sizes(

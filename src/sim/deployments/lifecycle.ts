@@ -16,6 +16,9 @@ const cpu = (when: string, effect: string) =>
     doc: `The CPU that a node uses ${when}, in addition to its work on requests. 100% is one core. ${effect}`,
   }) as const;
 
+/** The name under which a run counts the starts of nodes. */
+export const STARTS = 'starts';
+
 const WHILE_WARMING = { warmUp: { above: 0 } };
 
 export const LIFECYCLE = settings({
@@ -30,7 +33,12 @@ export const LIFECYCLE = settings({
     ...delay(
       'The time that a node takes for its startup, or to restart after it ran out of memory or crashed by a defect. For a function, this is the cold start.',
     ),
-    evidence: 'starts',
+    noun: 'start time',
+    fact: {
+      range: ['1s', '2min'],
+      source: 'From a small program in a container to a large Java service',
+      seenIn: STARTS,
+    },
   },
   ready: delay('The time from the start or restart of a node until it passes its readiness check.'),
   warmUp: {

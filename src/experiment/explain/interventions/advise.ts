@@ -16,6 +16,7 @@ import { isSystem } from '../../run/traced-scenarios.js';
 import { type Budgeted, ceilingOf, effortOf, seedsWithin, withShare, workOf } from '../../verdict/budget.js';
 import { ALLOWANCE, CEILING, CLOSE_SHARE, FLOOR, RUN_OVERHEAD, SEEDS } from '../../verdict/constants.js';
 import type { Evaluator } from '../../verdict/evaluator.js';
+import { usedBy } from '../../verdict/inputs/strain.js';
 import { laterPeriod } from '../../verdict/probes/later-periods.js';
 import { addsRuns } from '../../verdict/stopping.js';
 import { freshSeeds } from '../../verdict/until-ci.js';
@@ -27,7 +28,7 @@ import { remedyAtEnd } from './measured-inputs.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
 import { type Confirmation, type Effect, type Listener, searchRemedies, type Trials } from './remedies.js';
-import { failsMore, losesTooMany, scorerOf, usedBy } from './score.js';
+import { failsMore, losesTooMany, scorerOf } from './score.js';
 import { SCREEN_SEEDS_MAX, screenOf, shortened } from './screen.js';
 import { GAIN_MIN, type Screen, settingsOf } from './search.js';
 

@@ -137,7 +137,7 @@ export function createBench(
     decide(changes, seeds, wanted) {
       const stated = statedWith(changes, seeds[0]!);
       const collect = (point: Point) => collectorOf(point, seeds.length, wanted);
-      const terms = { hasFixedRuns: !addsRuns(stated.scenario) };
+      const terms = { hasFixedRuns: !addsRuns(stated.scenario), facts: 'checked' } as const;
       return runVariant(stated, { seeds, collect, isPart: true }, runner)
         .then((measured) => measured && decideVariant(stated, measured, terms, runner))
         .catch(ifMistake(undefined))

@@ -7,12 +7,13 @@
 import type { Bottleneck } from '../../../analysis/results/advice.js';
 import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
+import { usedBy } from '../../verdict/inputs/strain.js';
 import { freshSeeds } from '../../verdict/until-ci.js';
 import { effectOf } from './advise.js';
 import type { Bench } from './bench.js';
 import { addsCapacity, type Candidate } from './candidate.js';
 import type { Clues } from './priority.js';
-import { type Score, usedBy } from './score.js';
+import type { Score } from './score.js';
 import { screenOf } from './screen.js';
 import {
   type Attempt,

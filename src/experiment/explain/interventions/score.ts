@@ -3,10 +3,10 @@
 import { costDifference } from '../../../analysis/cost.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import type { ExpectationResult } from '../../../analysis/results/result.js';
-import { isViolated, usedShare } from '../../../analysis/results/subject.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { log, log1p } from '../../../kernel/math.js';
 import { scaleOf } from '../../verdict/bounds/finding.js';
+import { USED_MAX, usedBy } from '../../verdict/inputs/strain.js';
 import type { Observation } from './observation.js';
 
 export interface Score {
@@ -29,9 +29,6 @@ function allowanceOf({ metric }: ExpectationResult): number {
   if (metric?.unit === 'ratio' && scaleOf(metric) < 0.05) return 0.7;
   return metric?.unit === 'ms' || metric?.unit === 'ratio' ? 0.85 : 1;
 }
-
-/** The use of a bound by a metric without a finite value, or by a violated property. */
-const USED_MAX = 1000;
 
 /** Scores variants that have the same seeds as `base`. `failed` has the indexes of the expectations to repair. */
 export const scorerOf =
@@ -58,16 +55,6 @@ export const scorerOf =
 /** Whether a reason prevents a pass whatever the expectations say. */
 const breaksRun = ({ kind }: Reason): boolean =>
   kind !== 'expectation' && kind !== 'drift' && kind !== 'warm-up';
-
-/** The share of its bound that an expectation uses, by its value alone. It is above 1 if the expectation is violated. */
-export function usedBy({ verdict, metric }: ExpectationResult): number {
-  if (metric === undefined || metric.value === null) return verdict === 'pass' ? 0 : USED_MAX;
-  const { value, bound } = metric;
-  // A bound of 0 or 100 % has no allowance, so the distance from it is used instead.
-  const share =
-    scaleOf(metric) === 0 ? Number(isViolated(metric)) * (2 + Math.abs(value - bound)) : usedShare(metric);
-  return Math.min(USED_MAX, verdict === 'fail' && share <= 1 ? 2 : share);
-}
 
 /** Whether more operations fail than chance explains. Failures come in bursts, so their count varies more than a Poisson count. */
 export function failsMore(before: Observation, after: Observation): boolean {

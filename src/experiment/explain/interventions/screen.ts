@@ -3,11 +3,12 @@
 import { valuesNeeded } from '../../../analysis/metrics/histogram.js';
 import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { type Expectation, isMetric } from '../../../scenario/expectations/index.js';
+import { usedBy } from '../../verdict/inputs/strain.js';
 import type { Bench } from './bench.js';
 import { type Excerpt, excerptOf } from './excerpt.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
-import { scorerOf, usedBy } from './score.js';
+import { scorerOf } from './score.js';
 import type { Screen } from './search.js';
 
 /** The most seeds on which variants are compared. More than one is used only if one does not show the failure. */

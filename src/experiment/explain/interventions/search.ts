@@ -8,10 +8,11 @@
 
 import { greatest, numbersFrom, put } from '../../../kernel/collect.js';
 import type { Override } from '../../../scenario/settings.js';
+import { usedBy } from '../../verdict/inputs/strain.js';
 import { addsCapacity, type Candidate, isFree } from './candidate.js';
 import { pressureOn } from './observation.js';
 import { type Clues, priorityIn } from './priority.js';
-import { type Score, usedBy } from './score.js';
+import type { Score } from './score.js';
 
 /** A candidate at one of its sizes. */
 export interface Move {

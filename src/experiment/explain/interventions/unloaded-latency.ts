@@ -3,10 +3,10 @@
 import type { Diagnosis } from '../../../analysis/results/advice.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { withoutWindow } from '../../../scenario/expectations/index.js';
+import { usedBy } from '../../verdict/inputs/strain.js';
 import { addsCapacity, type Candidate } from './candidate.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
-import { usedBy } from './score.js';
 import { extended, isApart, type Move, relieves, type Screen, settingsOf } from './search.js';
 
 type Unloaded = Diagnosis['unloaded'];

@@ -14,7 +14,6 @@
 import { measure } from '../../../analysis/metrics/measure.js';
 import { emptyMetrics, type Metrics, mergeMetrics } from '../../../analysis/metrics/metrics.js';
 import type { ExpectationResult, MetricResult } from '../../../analysis/results/result.js';
-import { isViolated } from '../../../analysis/results/subject.js';
 import type { MovedInput } from '../../../analysis/results/uncertainty.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { exp, log } from '../../../kernel/math.js';
@@ -29,6 +28,7 @@ import type { Point } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
 import type { RunSummary } from '../../run/summary.js';
 import { valueOverRuns } from '../../verdict/bounds/per-run.js';
+import { isUnmet } from '../../verdict/inputs/strain.js';
 import { metricsOf } from '../../verdict/statistics/statistics.js';
 import { trackSteadiness } from '../../verdict/steadiness.js';
 import { evaluatorOf } from '../../verdict/trials.js';
@@ -201,13 +201,6 @@ function checkedIn({ scenario, models }: Point, runs: readonly RunSummary[]): re
   for (const summary of runs) evaluator.add({ kind: 'finished', summary });
   return evaluator.expectations();
 }
-
-/** A value within its bound counts as met even if these few runs cannot prove that. */
-const isUnmet = ({ verdict, metric, reason }: ExpectationResult): boolean =>
-  verdict !== 'pass' &&
-  (metric === undefined ||
-    isViolated(metric) ||
-    !(reason?.kind === 'close' || reason?.kind === 'too few' || reason?.kind === 'too short'));
 
 /** Describes a position. The input that moves most comes first. */
 export const movedInputs = (inputs: readonly MeasuredInput[], z: readonly number[]): readonly MovedInput[] =>

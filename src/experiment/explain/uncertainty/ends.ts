@@ -6,6 +6,7 @@
  * gradient is simulated, and competes with the runs in which one input has moved alone. The gradients include that of each
  * busy resource, because its inputs may together make it the bottleneck although no metric depends much on them yet.
  */
+
 import { resourcesIn, utilisationOf } from '../../../analysis/metrics/resource.js';
 import type { MovedInput } from '../../../analysis/results/uncertainty.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
@@ -15,10 +16,10 @@ import type { Override } from '../../../scenario/settings.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
 import type { FinishedRun, Point } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
+import { strainOf } from '../../verdict/inputs/strain.js';
 import { evaluatorOf } from '../../verdict/trials.js';
 import { collectFinished, runVariants } from '../../verdict/variants.js';
 import { observationOf } from '../interventions/observation.js';
-import { usedBy } from '../interventions/score.js';
 import { dot, movedInputs, unitOf, Z } from './effects.js';
 import { type MeasuredInput, measuredInputs, withInputsAt } from './inputs.js';
 
@@ -144,11 +145,7 @@ export function strainsOfPass([design]: readonly Simulated[]): readonly number[]
   const evaluator = evaluatorOf(scenario, models);
   for (const run of runs) evaluator.add(run);
   const { expectations, pressures, unfinished } = observationOf(scenario, evaluator);
-  const used = expectations.map((each) =>
-    each.metric?.missing === 'too few' || each.reason?.kind === 'too few'
-      ? Number.NaN
-      : Math.max(0, usedBy(each)),
-  );
+  const used = expectations.map(strainOf);
   // Utilisation ends at 100 %. Beyond that, the excess shows as unfinished work.
   return [...used, Math.max(0, ...pressures.map(({ utilisation }) => utilisation)) + unfinished];
 }

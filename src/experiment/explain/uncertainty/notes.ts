@@ -1,20 +1,30 @@
-/** Warnings about what an answer leaves out: settings that are unknown or guessed, and the sampling error of measured inputs. */
+/** Warnings about what an answer leaves out: settings that are guessed, and the sampling error of measured inputs. */
+
 import { type Warning, warningText } from '../../../analysis/warnings.js';
+import { isFact } from '../../../scenario/defaults/facts.js';
+import { settingOf } from '../../../scenario/defaults/unstated.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { measuredInputs } from './inputs.js';
 
-/** @param varied the paths that the command sets itself */
+/**
+ * An unknown setting counts as a guess, unless a verdict checks it as a fact.
+ *
+ * @param varied the paths that the command sets itself
+ */
 export function unknownWarnings(scenario: Scenario, varied: readonly string[] = []): Warning[] {
-  const paths = (scenario.unknown ?? []).filter((path) => !varied.includes(path));
-  const guesses = (scenario.guesses ?? []).filter(({ setting }) => !varied.includes(setting));
-  return [
-    ...(guesses.length === 0 ? [] : [{ kind: 'guesses', guesses } as const]),
-    ...(paths.length === 0 ? [] : [{ kind: 'unknown settings', paths } as const]),
-  ];
+  const facts = scenario.unstated?.filter(isFact).map(settingOf) ?? [];
+  const unknown = (scenario.unknown ?? []).flatMap((setting) =>
+    facts.includes(setting) ? [] : { setting, reason: 'An unknown setting has its default' },
+  );
+  const guesses = [...(scenario.guesses ?? []), ...unknown].filter(
+    ({ setting }) => !varied.includes(setting),
+  );
+  return guesses.length === 0 ? [] : [{ kind: 'guesses', guesses }];
 }
 
+/** For an answer without a verdict, which checks no facts. */
 export const unknownNotes = (scenario: Scenario, varied?: readonly string[]): readonly string[] =>
-  unknownWarnings(scenario, varied).map(warningText);
+  unknownWarnings({ ...scenario, unstated: [] }, varied).map(warningText);
 
 /** The warnings of a command that uses only the nominal inputs. */
 export const inputWarnings = (scenario: Scenario, varied?: readonly string[]): Warning[] => [

@@ -18,6 +18,7 @@ import { SEEDS } from '../../verdict/constants.js';
 import { withPeriod } from '../../verdict/times/horizon.js';
 import { isProvisional } from '../size/decide.js';
 import { evidenceFor, evidenceOptionsOf } from '../size/evidence.js';
+import { questionAbout, withQuestion } from '../size/facts.js';
 import {
   assumedAround,
   decidingBound,
@@ -28,7 +29,6 @@ import {
   unevaluatedIn,
 } from '../size/outcome.js';
 import { type Loss, rerunOf, type Sizing, sloFields } from '../size/run.js';
-import { requireHardware } from '../size/unstated-hardware.js';
 import { designsOf, type GridAxis, settingsOf } from './grid.js';
 import type { PodPlan, SizedMemory } from './pods.js';
 import { createDesignSearch, type Design, type DesignSearch, type Exclusion, type Trial } from './search.js';
@@ -76,11 +76,20 @@ export async function findCheapest(
     }
     return all;
   };
-  const interrupted = await followDesigns(search, trials, async (design, isFinal) => {
-    const trial = await testDesign(design, testLosses, plan, isFinal);
-    if (trial?.verdict === 'pass') requireHardware(file, designName(axes, design), trial.evaluation);
-    return trial;
-  }).finally(study.end);
+  const isCutShort = await followDesigns(search, trials, (design, isFinal) =>
+    testDesign(design, testLosses, plan, isFinal),
+  ).finally(study.end);
+  const about = (trial: DesignTrial | undefined) =>
+    trial && !isCutShort
+      ? questionAbout(
+          trial,
+          [{ ...base, scenario: trial.stated, name: file, text: designName(axes, trial.design) }],
+          options,
+        ).finally(study.end)
+      : undefined;
+  const ofPass = await about(search.best());
+  const ofFailure = ofPass ? undefined : await about(nextCheaperIn(trials, search.best()));
+  const interrupted = isCutShort || runner.stopped;
   if (interrupted) runner.report(`interrupted after ${formatCount(trials.length, 'design')}`);
   if (trials.length === 0) return undefined;
   const searched = { scenario: base.scenario, axes, designs, trials, search, plan };
@@ -89,7 +98,11 @@ export async function findCheapest(
   const left = [...unevaluated, ...unevaluatedIn(search.best())];
   // Report the zone or region whose loss rules out the next cheaper design.
   const worstPlace = nextCheaperIn(trials, search.best())?.place;
-  const outcome = outcomeOf(searched);
+  const unstated = search.best() ? ofPass : ofFailure;
+  const found = outcomeOf(searched);
+  const outcome = unstated
+    ? withQuestion({ ...found, ...(plan && { pods: plan.describe(undefined, undefined) }) }, unstated)
+    : { ...found, ...(ofFailure && { cheaperIf: ofFailure }) };
   return {
     kind: 'cheapest',
     scenario,

@@ -218,7 +218,9 @@ async function examine(point: Point, { seeds, hasFixedRuns }: Sampling, runner: 
   // One run can decide a verdict, but the intervals need more.
   const more = seedsOf(seeds[0]!, Math.max(SEEDS.min, trial.evaluator.runs.length));
   const runs = await runVariant({ ...point, scenario }, { seeds: more, collect, isPart: true }, runner);
-  const decision = runs && (await decideVariant(point, trial, { hasFixedRuns, stopping: STOPPING }, runner));
+  const decision =
+    runs &&
+    (await decideVariant(point, trial, { hasFixedRuns, stopping: STOPPING, facts: 'checked' }, runner));
   return decision && { scenario, decision, runs: runs.values };
 }
 

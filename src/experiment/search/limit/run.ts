@@ -202,9 +202,12 @@ function withSustained(
 }
 
 /** A design that fails while nearly idle sustains no load, even if lighter loads were inconclusive. */
-const isUndecided = ({ undecided, result: { parameter, variants: steps } }: Sized): boolean =>
-  undecided &&
-  !(parameter.path === 'load' && steps.some(({ verdict, load }) => verdict === 'fail' && (load ?? 0) < IDLE));
+const isUndecided = ({ undecided, result: { parameter, variants: steps, unstated } }: Sized): boolean =>
+  unstated !== undefined ||
+  (undecided &&
+    !(
+      parameter.path === 'load' && steps.some(({ verdict, load }) => verdict === 'fail' && (load ?? 0) < IDLE)
+    ));
 
 const burstIn = (scenario: Scenario) => burstOf(loadOf(scenario)?.groups ?? [], scenario.duration);
 

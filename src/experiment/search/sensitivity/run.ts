@@ -15,9 +15,10 @@ import { candidatesOf } from '../../explain/interventions/candidates.js';
 import type { Observation } from '../../explain/interventions/observation.js';
 import { priorityIn } from '../../explain/interventions/priority.js';
 import { remedyOf } from '../../explain/interventions/remedies.js';
-import { scorerOf, usedBy } from '../../explain/interventions/score.js';
+import { scorerOf } from '../../explain/interventions/score.js';
 import { extended, type Move, settingsOf } from '../../explain/interventions/search.js';
 import type { Runner } from '../../run/runs.js';
+import { usedBy } from '../../verdict/inputs/strain.js';
 import { freshSeeds } from '../../verdict/until-ci.js';
 import { createGauge, differenceOf, type Gauge, NO_METRIC } from './gauge.js';
 

@@ -28,6 +28,7 @@ export async function bottleneckOf(
 ): Promise<Pick<SizingResult, 'bottleneck' | 'relief'>> {
   const failing = nearestFailure(sized);
   const hasPass = sized.tried.some(({ evaluation }) => evaluation.verdict === 'pass');
+  if (sized.result.unstated) return {};
   if (!request.advice || !failing || runner.stopped || (hasPass && !isLoad(axis.parameter.path))) return {};
   const { number, evaluation, followUp } = failing;
   const { scenario: timed } = evaluation.trial;

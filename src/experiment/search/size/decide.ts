@@ -32,6 +32,16 @@ export function isProvisional({ evaluation, followUp }: TestedValue): boolean {
   );
 }
 
+/** Selects the reasons that do not decide a value. */
+export const isApartIn =
+  ({ trial, budget, unevaluated }: SizeEvaluation) =>
+  (reason: Reason): boolean =>
+    reason.kind === 'expectation'
+      ? budget.some(({ text }) => text === reason.expectation.text) ||
+        (reason.expectation.verdict !== 'fail' &&
+          unevaluated.some(({ text }) => text === reason.expectation.text))
+      : !concernsValue(reason, trial.scenario);
+
 /** Returns `undefined` if it is interrupted. With `isScouting`, the result is not final, and only a pass is confirmed. */
 export async function decideValue(
   value: TestedValue,
@@ -41,15 +51,15 @@ export async function decideValue(
 ): Promise<TestedValue | undefined> {
   const { runner, confidence, seeds, hasStatedRuns } = options;
   if (!isProvisional(value)) return { ...value, probe: { ...value.probe, isFinal: true } };
-  const { trial, budget, unevaluated } = value.evaluation;
-  const isApart = (reason: Reason) =>
-    reason.kind === 'expectation'
-      ? budget.some(({ text }) => text === reason.expectation.text) ||
-        (reason.expectation.verdict !== 'fail' &&
-          unevaluated.some(({ text }) => text === reason.expectation.text))
-      : !concernsValue(reason, trial.scenario);
   const stopping = { confidence, isScreening: isScouting, ...(hasStatedRuns && { runsMax: seeds.length }) };
-  const decision = await decideVariant(variant, trial, { stopping, isApart, isScouting, ...limits }, runner);
+  const terms = {
+    stopping,
+    isApart: isApartIn(value.evaluation),
+    isScouting,
+    facts: 'given',
+    ...limits,
+  } as const;
+  const decision = await decideVariant(variant, value.evaluation.trial, terms, runner);
   if (decision === undefined) return undefined;
   const { followUp, shown, settings } = decision;
   const evaluation = evaluationAfter(decision, value.evaluation);

@@ -32,8 +32,6 @@ export interface SizingOptions extends EvidenceOptions, Pick<Problem, 'range' | 
   /** Predicts the value at which the busiest resource saturates. */
   readonly saturationOf?: (tried: TestedValue) => number | undefined;
   readonly describe: Describe;
-  /** Called for each value that passes. It may throw to end the search. */
-  readonly onPass?: (value: TestedValue) => void;
 }
 
 /** The default precision, for which the budgets are meant. The work for another grows with the square of their ratio. */
@@ -87,7 +85,6 @@ async function testValues(values: Values, options: SizingOptions): Promise<Sizin
     for (const each of done) values.set(each.tested.number, each);
     state.workLeft = options.runner.budget?.left ?? Infinity;
     if (done.length < round.length) return reported(crossingSoFar(problem), tried(), options, true);
-    for (const { tested } of done) if (tested.probe.excess < 0) options.onPass?.(tested);
     state.isCostly ||= done.some(({ tested }) => isCostly(tested.evaluation.trial));
     refuted += failed.length;
     // Once may be the edge of a cliff. If the first seeds keep hiding a failure, the search would creep from value to value.

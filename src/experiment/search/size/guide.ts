@@ -10,10 +10,10 @@ import type { Goal, Range } from '../../../analysis/stats/crossing/range.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Models } from '../../../scenario/source.js';
 import { isListener } from '../../../sim/workload/client-group.js';
-import { usedBy } from '../../explain/interventions/score.js';
 import { changeOf, hasConstantLoad, mayResize } from '../../run/constant-load.js';
 import { relevantResources } from '../../run/key-classes.js';
 import { loadOf } from '../../run/load.js';
+import { usedBy } from '../../verdict/inputs/strain.js';
 import type { Axis } from './axis.js';
 import type { TestedValue } from './outcome.js';
 

@@ -2,7 +2,6 @@
 
 import { WHOLE_SYSTEM } from '../../../analysis/cost.js';
 import { formatDuration } from '../../../analysis/format.js';
-import { isOfBandwidth } from '../../../analysis/results/assumed.js';
 import type { FollowUp } from '../../../analysis/results/follow-up.js';
 import { isViolated } from '../../../analysis/results/subject.js';
 import type { SizingResult, SizingStep } from '../../../analysis/results/sweep.js';
@@ -132,10 +131,7 @@ function intervalOf(
   };
 }
 
-/**
- * The unstated values that acted at the answer, and those that may have ruled out the next value. An unlimited capacity
- * rules out nothing.
- */
+/** The unstated values that acted at the answer, and those that may have ruled out the next value. */
 export function assumedAround(
   answer: TestedValue | undefined,
   next: TestedValue | undefined,
@@ -143,7 +139,6 @@ export function assumedAround(
 ): Pick<SizingResult, 'assumed'> {
   const own = answer?.evaluation.assumed ?? [];
   const beyond = (next?.evaluation.assumed ?? [])
-    .filter((each) => !['used', 'used hardware', 'free'].includes(each.effect) && !isOfBandwidth(each))
     .filter(({ setting }) => own.every((each) => each.setting !== setting))
     .map((each) => ({ ...each, at: describe(next!.number).text }));
   return own.length + beyond.length === 0 ? {} : { assumed: [...beyond, ...own] };

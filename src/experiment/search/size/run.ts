@@ -4,6 +4,7 @@ import { costUnit } from '../../../analysis/cost.js';
 import { formatCount } from '../../../analysis/format.js';
 import type { SizingResult } from '../../../analysis/results/sweep.js';
 import type { Goal } from '../../../analysis/stats/crossing/range.js';
+import { greatest } from '../../../kernel/collect.js';
 import { listed, quoted } from '../../../kernel/text.js';
 import { percentNotation } from '../../../language/quantity-format.js';
 import type { AnyModel } from '../../../model/model.js';
@@ -20,16 +21,17 @@ import { isSameData } from '../../run/same-data.js';
 import { flagsText } from '../../run/seeds.js';
 import type { Models } from '../../run/simulate.js';
 import { fingerprintOf } from '../../run/summary.js';
+import { INPUTS } from '../../verdict/constants.js';
 import { hasOpenTimes, withPeriod } from '../../verdict/times/horizon.js';
 import { seedsText } from '../../verdict/until-ci.js';
 import { collectFinished, runVariant } from '../../verdict/variants.js';
 import type { Axis } from './axis.js';
 import { evidenceOptionsOf } from './evidence.js';
+import { exceedsFacts, questionAbout, withQuestion } from './facts.js';
 import { findSize, PRECISION, type SizingOptions } from './find.js';
 import { estimatedStart, saturationOf, saturationWhenResized } from './guide.js';
 import type { SizingOutcome, TestedValue } from './outcome.js';
 import { isLoad } from './slo.js';
-import { requireHardware } from './unstated-hardware.js';
 
 export interface SizingRequest {
   readonly vary?: string | undefined;
@@ -102,7 +104,7 @@ export async function runSizing(
   const options: SizingOptions = {
     ...evidenceOptionsOf(request, base, runner),
     label: file,
-    isEndless,
+    isEndless: isEndless && ((tried) => isEndless(tried) || (!isFollowUp && exceedsFacts(tried.at(-1)!))),
     range: { ...axis.range, precision },
     goal: request.goal,
     isCostApart: !isLoad(parameter.path),
@@ -115,7 +117,6 @@ export async function runSizing(
     }),
     saturationOf: (value) => estimated ?? saturationOf(parameter, value.evaluation.trial.scenario, value),
     describe,
-    onPass: ({ number, evaluation }) => isFollowUp || requireHardware(file, nameOf(number), evaluation),
   };
   const [sized, same] = await searchFromEstimate(options, base.models);
   const { undecided, interrupted, tried, measured, chosen, notes, ...outcome } = sized;
@@ -155,7 +156,47 @@ export async function runSizing(
     rerun: rerunOf(command, file, request, seeds, runner.options),
     files: {},
   };
-  return { result, undecided, interrupted, tried, measured, chosen };
+  const found = { result, undecided, interrupted, tried, measured, chosen };
+  return isFollowUp || interrupted ? found : withFactsChecked(found, options, nameOf);
+}
+
+/**
+ * Checks the pass of the answer and the failure of the next value. Any fact moves a value that lies at its bound, so each is
+ * checked at some distance from the crossing, if the range has values there.
+ */
+async function withFactsChecked(
+  sized: Sized,
+  options: SizingOptions,
+  nameOf: (number: number) => string,
+): Promise<Sized> {
+  const { chosen, tried, result } = sized;
+  const { range, variantAt, runner } = options;
+  const safer = result.goal === 'smallest' ? 1 : -1;
+  const about = (value: TestedValue, direction: number) => {
+    const moved =
+      direction > 0 ? value.number * INPUTS.answerTolerance : value.number / INPUTS.answerTolerance;
+    const round = range.whole
+      ? value.number + Math.trunc(moved - value.number)
+      : Number(moved.toPrecision(3));
+    const numbers = new Set([Math.min(range.to, Math.max(range.from, round)), value.number]);
+    return questionAbout(
+      value,
+      Array.from(numbers, (number) => ({ ...variantAt(number), text: nameOf(number) })),
+      options,
+    );
+  };
+  const failed = tried.filter(
+    ({ evaluation, number }) =>
+      evaluation.verdict === 'fail' && !(safer * (number - (chosen?.number ?? Number.NaN)) > 0),
+  );
+  const next = greatest(failed, ({ number }) => safer * number);
+  const ofPass = chosen && (await about(chosen, safer));
+  const ofFailure = !ofPass && next && (await about(next, -safer));
+  if (runner.stopped) return { ...sized, interrupted: true, result: { ...result, interrupted: true } };
+  const question = ofPass || (!chosen && ofFailure);
+  if (question)
+    return { ...sized, undecided: true, chosen: undefined, result: withQuestion(result, question) };
+  return ofFailure ? { ...sized, result: { ...result, cheaperIf: ofFailure } } : sized;
 }
 
 /** Amounts of CPU and memory are set in round numbers, so a finer answer would be of no use. */

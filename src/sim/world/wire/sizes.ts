@@ -33,6 +33,9 @@ export interface Bandwidth {
   readonly out: number;
 }
 
+/** The name under which a run records the traffic of nodes without a bandwidth. */
+export const TRAFFIC_OF_NODES = 'traffic of nodes';
+
 /** The names of the resources of a node's bandwidth. */
 export const NETWORK = { in: 'network-in', out: 'network-out' } as const;
 

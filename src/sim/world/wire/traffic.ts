@@ -1,19 +1,20 @@
 /** Measures how much data the busiest node of each group sends and receives. */
-import { measuredPeriod } from '../../../analysis/record/grid.js';
+
+import { createGrid, windowsIn } from '../../../analysis/record/grid.js';
 import { SUMS, Track } from '../../../analysis/record/track.js';
-import { SECOND } from '../../../kernel/time.js';
 import { bytesOf } from '../network-of.js';
 import { defineObserver, type FamilyObserver } from '../observed-run.js';
 import type { World } from '../world.js';
+import { TRAFFIC_OF_NODES } from './sizes.js';
 
-/** For each group, the highest mean rates of any of its nodes, in bytes per second. */
-type Traffic = ReadonlyMap<string, { readonly sent: number; readonly received: number }>;
+/** For each group, the most bytes that any of its nodes has sent or received in one window. */
+type Traffic = ReadonlyMap<string, number>;
 
 /** Identifies the result in the record of a run. */
-export const TRAFFIC: Omit<FamilyObserver<Traffic>, 'start'> = { kind: 'observer', name: 'traffic of nodes' };
+export const TRAFFIC: Omit<FamilyObserver<Traffic>, 'start'> = { kind: 'observer', name: TRAFFIC_OF_NODES };
 
 export const trafficObserver = (world: World): FamilyObserver<Traffic> =>
-  defineObserver(TRAFFIC.name, ({ now, groups, timing }) => {
+  defineObserver(TRAFFIC.name, ({ now, timing }) => {
     const { nodes } = world;
     const sent = new Track(world.recorder, SUMS);
     const received = new Track(world.recorder, SUMS);
@@ -28,15 +29,12 @@ export const trafficObserver = (world: World): FamilyObserver<Traffic> =>
         if (nodes[to]!.mode !== 'down') add(received.at(now()), to, bytes);
       },
       finish() {
-        const seconds = Math.max(1, Math.min(now(), timing.duration) - timing.warmUp) / SECOND;
-        const [out, into] = [sent, received].map((each) => each.total(measuredPeriod(timing)));
-        const rates = new Map([...groups.keys()].map((name) => [name, { sent: 0, received: 0 }]));
-        for (const { id, group } of nodes) {
-          const most = rates.get(group.name)!;
-          most.sent = Math.max(most.sent, (out![id] ?? 0) / seconds);
-          most.received = Math.max(most.received, (into![id] ?? 0) / seconds);
-        }
-        return rates;
+        const most = new Map<string, number>();
+        for (const window of windowsIn(createGrid(timing)))
+          for (const sums of [sent.total(window), received.total(window)])
+            for (const { id, group } of nodes)
+              most.set(group.name, Math.max(most.get(group.name) ?? 0, sums[id] ?? 0));
+        return most;
       },
     };
   });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { createBench } from '../../../../src/experiment/explain/interventions/bench.js';
 import { excerptOf } from '../../../../src/experiment/explain/interventions/excerpt.js';
 import type { Clues } from '../../../../src/experiment/explain/interventions/priority.js';
-import { usedBy } from '../../../../src/experiment/explain/interventions/score.js';
+import { usedBy } from '../../../../src/experiment/verdict/inputs/strain.js';
 import { screenOf, shortened } from '../../../../src/experiment/explain/interventions/screen.js';
 import { earlierRun } from '../../../../src/experiment/run/run-plan.js';
 import { FLOOR } from '../../../../src/experiment/verdict/constants.js';

@@ -1,0 +1,43 @@
+/** Asks for the facts on which a verdict would rest. */
+import type { FactQuestion, SearchQuestion } from '../src/analysis/results/facts.js';
+
+const all = (parts: readonly string[]): string => new Intl.ListFormat('en-GB').format(parts);
+
+/** What the verdict depends on, as a clause. */
+export const factsCause = (questions: readonly FactQuestion[]): string =>
+  questions.every(({ passesWith }) => passesWith !== undefined)
+    ? `it passes if ${all(questions.map(conditionOf))}`
+    : `it depends on ${all(questions.map((each) => `${subjectOf(each)} (ordinarily ${each.low} to ${each.high})`))}`;
+
+/** The lines to write, as a sentence without its full stop. */
+export function factsAdvice(questions: readonly FactQuestion[]): string {
+  const lines = questions.map(({ setting, passesWith, unit, low, high }) => {
+    const key = setting.lastIndexOf('.');
+    const value = passesWith ?? (unit === 'duration' ? low : high);
+    return `"${setting.slice(key + 1)}: ${value}" under ${setting.slice(0, key)}`;
+  });
+  return `State the real ${questions.length > 1 ? 'values' : 'value'}, as in ${all(lines)}`;
+}
+
+export const factsText = (questions: readonly FactQuestion[]): string =>
+  `${factsCause(questions)}. ${factsAdvice(questions)}`;
+
+/** The answer of a search that has none before the file states these facts. */
+export const searchQuestionText = ({ facts, with: value }: SearchQuestion): string =>
+  `The answer depends on ${all(facts.map(subjectOf))}, which the file does not state. With ${value}, ${factsText(facts)}`;
+
+export const cheaperIfText = ({ facts, with: value }: SearchQuestion): string =>
+  `The answer may be too cautious. With ${value}, ${factsText(facts)}`;
+
+/** The same question as a title. */
+export const searchQuestionTitle = ({ facts }: SearchQuestion): string =>
+  `The answer depends on ${all(facts.map(subjectOf))}`;
+
+const subjectOf = ({ noun, group }: FactQuestion): string => `the ${noun} of ${group}`;
+
+function conditionOf(question: FactQuestion): string {
+  const { unit, group, noun, passesWith } = question;
+  if (unit !== 'count')
+    return `${subjectOf(question)} is at ${unit === 'duration' ? 'most' : 'least'} ${passesWith}`;
+  return `a node of ${group} has at least ${passesWith!.replace(/\D/g, '')} ${noun}`;
+}

@@ -1,0 +1,34 @@
+/** The facts that a file leaves out, and on which a verdict would rest. */
+import { list, mark, oneOf, record, type TypeOf, text, texts } from './definition.js';
+
+const question = record('An unstated fact whose ordinary values give different verdicts.', {
+  setting: text('The path at which the file can state it, as for --set.'),
+  group: text('The node group.'),
+  noun: text('What the fact is called.'),
+  unit: oneOf('More of a count or a bandwidth is favourable, and less of a duration.', [
+    'count',
+    'bandwidth',
+    'duration',
+  ]),
+  assumed: text('The value with which the metrics were measured, in the notation of scenario files.'),
+  low: text('The lowest ordinary value.'),
+  high: text('The highest ordinary value.'),
+  passesWith: text('The least favourable value with which the scenario was seen to pass.').exactOptional(),
+  isJoint: mark('Present if it passes only with the other facts of this list at their values too.'),
+  expectations: texts(
+    'The expectations that depend on it. Empty if it only decides whether a backlog grows.',
+  ),
+});
+
+export const factQuestions = list('The facts to state, the most used first.', question);
+
+export const searchQuestion = record(
+  'Present if there is no answer, because it would rest on facts that the file does not state.',
+  {
+    with: text('The tested value to which the facts refer.'),
+    facts: factQuestions,
+  },
+);
+
+export type SearchQuestion = TypeOf<typeof searchQuestion>;
+export type FactQuestion = TypeOf<typeof question>;

@@ -1,0 +1,93 @@
+/** Estimates from one run how much an unstated fact could change it. Both estimates are meant to be too high. */
+
+import { isRecorded, resultOf } from '../../analysis/observed.js';
+import { cellsIn, windowsIn } from '../../analysis/record/grid.js';
+import type { Cells, GaugeCell, Member, TimeSeries } from '../../analysis/record/time-series.js';
+import type { RunRecord } from '../../analysis/run-record.js';
+import { sumOf } from '../../kernel/collect.js';
+import { type Duration, SECOND } from '../../kernel/time.js';
+import type { FactWatch } from '../../scenario/defaults/unstated.js';
+import { STARTS } from '../../sim/deployments/lifecycle.js';
+import { TRAFFIC } from '../../sim/world/wire/traffic.js';
+
+/** What the run would have at the unfavourable end of the fact. */
+export interface FactUse {
+  /** In the busiest window: the utilisation of a capacity, or the number of requests that a time adds to those in progress. */
+  readonly load: number;
+  /** The time that a request may take longer. */
+  readonly delay: Duration;
+}
+
+const UNUSED: FactUse = { load: 0, delay: 0 };
+const UNKNOWN: FactUse = { load: Infinity, delay: Infinity };
+
+export function useOfFact(group: string, watch: FactWatch, record: RunRecord): FactUse {
+  const { seenIn, unit, unfavourable } = watch;
+  if (seenIn === undefined) return UNKNOWN;
+  if (seenIn === STARTS)
+    return record.deployments?.find((of) => of.group === group)?.starts ? UNKNOWN : UNUSED;
+  if (seenIn === TRAFFIC.name) {
+    const bytes = (isRecorded(record, TRAFFIC) && resultOf(record, TRAFFIC).get(group)) || 0;
+    const delay = (bytes * SECOND) / unfavourable;
+    return { load: delay / record.timeSeries.grid.step, delay };
+  }
+  const { resources, unlisted, measures } = record.timeSeries;
+  const isOwn = (of: { readonly group: string; readonly name: string }) =>
+    of.group === group && of.name === seenIn;
+  const members = [...resources, ...unlisted].filter(isOwn).flatMap((each) => each.members);
+  if (unit !== 'duration') return ofCapacity(watch, members, record.timeSeries);
+  const counts = [
+    ...members.map(({ cells }) => perWindow(record.timeSeries, cells, ({ offered }) => offered)),
+    ...measures.filter(isOwn).map(({ cells }) => perWindow(record.timeSeries, cells, ({ count }) => count)),
+  ];
+  return ofTime(watch, counts, record.timeSeries);
+}
+
+const perWindow = <Cell>({ grid }: TimeSeries, cells: Cells<Cell>, read: (cell: Cell) => number): number[] =>
+  windowsIn(grid).map((window) => sumOf(cellsIn(grid, cells, window), read));
+
+/** A count is a number of servers. Any other capacity is the speed of one server. */
+function ofCapacity(
+  { unit, ordinary, unfavourable }: FactWatch,
+  members: readonly Member[],
+  series: TimeSeries,
+): FactUse {
+  const factor = (unit === 'count' ? 1 : ordinary) / unfavourable;
+  const uses = members.map(({ cells }): FactUse => {
+    const all = cells.filter((cell): cell is GaugeCell => cell !== undefined);
+    const peak = factor * Math.max(0, ...all.map(({ busyMax, queueMax }) => busyMax + queueMax));
+    if (peak === 0) return UNUSED;
+    const service =
+      sumOf(all, ({ busy }) => busy) /
+      Math.max(
+        1,
+        sumOf(all, ({ completed }) => completed),
+      );
+    const busiest = Math.max(...perWindow(series, cells, ({ busy }) => busy));
+    return { load: (factor * busiest) / series.grid.step, delay: Math.max(0, peak - 1) * service };
+  });
+  return uses.reduce(greaterUse, UNUSED);
+}
+
+/** @param counts how often each node spends the time in each window */
+function ofTime(
+  { favourable, unfavourable }: FactWatch,
+  counts: readonly number[][],
+  series: TimeSeries,
+): FactUse {
+  const sums = windowsIn(series.grid).map((_, i) => sumOf(counts, (each) => each[i]!));
+  const total = sumOf(sums);
+  if (total === 0) return UNUSED;
+  const clients = series.flows.filter(({ kind }) => kind === 'client');
+  const operations = sumOf(clients, ({ cells }) => sumOf(cells, (cell) => cell?.due ?? 0));
+  const spread = unfavourable - favourable;
+  return {
+    load: (spread * Math.max(...sums)) / series.grid.step,
+    delay: spread * Math.max(1, total / (operations || total)),
+  };
+}
+
+export const greaterUse = (a: FactUse, b: FactUse): FactUse => ({
+  load: Math.max(a.load, b.load),
+  delay: Math.max(a.delay, b.delay),
+});

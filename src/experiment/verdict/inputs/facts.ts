@@ -1,0 +1,257 @@
+/**
+ * Checks that a verdict does not rest on a fact that the file leaves out.
+ *
+ * A pass must also hold with each fact at its unfavourable end, and a failure with all of them at their favourable ends. A
+ * fact that is hardly used costs no run. The others first get a few runs with the seeds of the verdict, and a verdict of their
+ * own only if those come near a bound.
+ */
+
+import type { Assumed } from '../../../analysis/results/assumed.js';
+import type { FactQuestion } from '../../../analysis/results/facts.js';
+import type { Reason } from '../../../analysis/results/reason.js';
+import {
+  type FactValue,
+  factText,
+  type UnstatedFact,
+  withFactValues,
+} from '../../../scenario/defaults/facts.js';
+import { settingOf } from '../../../scenario/defaults/unstated.js';
+import { isCorrectness } from '../../../scenario/expectations/bounded.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { withTimes } from '../../run/other-times.js';
+import type { RunSummary } from '../../run/summary.js';
+import { FLOOR, INPUTS } from '../constants.js';
+import { isFailure } from '../reasons.js';
+import { type Procedure, type Question, reasonsOf, type Trial, trialOf } from '../trials.js';
+import type { Decision } from '../verdict.js';
+import { type NearFact, nearFacts, occupies } from './near.js';
+import { isUnmet, strainOf } from './strain.js';
+import { turningPoint } from './turning-point.js';
+
+export interface FactFindings {
+  /** The facts on which the verdict rests. */
+  readonly questions: readonly FactQuestion[];
+  /** The facts that came near a bound, with the end at which the verdict still holds. */
+  readonly withstood: readonly FactValue[];
+}
+
+/** Gives the verdict of a variant, without this check. */
+export type Decider = (change: <S extends Scenario>(scenario: S) => S) => Procedure<Decision>;
+
+interface Bench {
+  readonly scenario: Scenario;
+  /** Compares a few runs with the same runs of the verdict. */
+  compare(values: readonly FactValue[]): Procedure<Comparison>;
+  /** The reasons that stand against a pass. */
+  objections(values: readonly FactValue[]): Procedure<readonly Reason[]>;
+}
+
+interface Comparison {
+  /** For each expectation, the share of its bound that it would use in all runs. It is `NaN` if these runs cannot tell. */
+  readonly strains: readonly number[];
+  /** The reasons that no expectation covers, if the runs of the verdict lack them, and if they have them too. */
+  readonly added: readonly Reason[];
+  readonly kept: readonly Reason[];
+}
+
+const NOTHING: FactFindings = { questions: [], withstood: [] };
+
+/** @param others the runs of the verdict beyond those that show it */
+export function* checkFacts(
+  question: Question,
+  decision: Decision,
+  others: readonly Pick<RunSummary, 'facts'>[],
+  decide: Decider,
+): Procedure<FactFindings> {
+  const { reasons, shown, expectations } = decision;
+  const failures = reasons.filter(isFailure);
+  const verdict = failures.length > 0 ? 'fail' : 'pass';
+  // More runs would not answer a question about a fact, so a bound that lacks only those counts as passed.
+  const isOpen = verdict === 'pass' && reasons.some(isObjection);
+  if (isOpen || !failures.every((each) => isOfPerformance(each, shown.scenario))) return NOTHING;
+  const results = expectations.filter((each) => verdict === 'pass' || each.verdict === 'fail');
+  const near = nearFacts(shown.scenario, results, shown.evaluator.runs, others).filter(({ fact }) =>
+    canMove(fact, verdict),
+  );
+  if (near.length === 0) return NOTHING;
+  const bench = yield* createBench(question, shown, decide);
+  return yield* (verdict === 'pass' ? checkPass : checkFailure)(near, bench, decision, question);
+}
+
+/** A violated property, or a check of nothing, fails whatever the facts are. */
+function isOfPerformance(reason: Reason, { expect }: Scenario): boolean {
+  if (reason.kind !== 'expectation') return reason.kind === 'growing backlog' || reason.kind === 'no success';
+  const { text, checked, metric } = reason.expectation;
+  const own = expect.find((each) => each.text === text);
+  return own !== undefined && !isCorrectness(own) && (checked > 0 || metric?.missing !== undefined);
+}
+
+const isObjection = (reason: Reason): boolean => reason.kind !== 'expectation' || isUnmet(reason.expectation);
+
+/** Whether the range of a fact has values that could overturn a verdict. */
+export function canMove({ watch }: UnstatedFact, verdict: 'pass' | 'fail'): boolean {
+  const isBetter = (a: number, b: number) => (watch.unit === 'duration' ? a < b : a > b);
+  return verdict === 'pass'
+    ? isBetter(watch.ordinary, watch.unfavourable)
+    : !watch.isOfProduct && isBetter(watch.favourable, watch.ordinary);
+}
+
+function* checkPass(
+  near: readonly NearFact[],
+  bench: Bench,
+  { shown }: Decision,
+  question: Question,
+): Procedure<FactFindings> {
+  const before = shown.evaluator.expectations().map(strainOf);
+  const endOf = (fact: UnstatedFact): FactValue => [fact, fact.watch.unfavourable];
+  function* keepsMargin(facts: readonly UnstatedFact[]): Procedure<boolean> {
+    const { strains, added } = yield* bench.compare(facts.map(endOf));
+    return (
+      added.length === 0 && strains.every((each, i) => each <= Math.max(before[i]!, halfway(before[i]!)))
+    );
+  }
+  const all = near.map(({ fact }) => fact);
+  const seen = near.flatMap(({ fact, isUsedElsewhere }) => (isUsedElsewhere ? [] : fact));
+  const areHarmless = seen.length > 0 && (yield* keepsMargin(seen));
+  const asked = new Map<UnstatedFact, FactQuestion>();
+  const withstood: FactValue[] = [];
+  // An unlimited capacity hides what a longer time would cost it, so it is tested after such times, and with those that hold.
+  for (const fact of all.toSorted(
+    (a, b) => Number(all.some((each) => occupies(each, a))) - Number(all.some((each) => occupies(each, b))),
+  )) {
+    if (asked.size === INPUTS.questionsMax) break;
+    const times = all.filter((each) => occupies(each, fact) && !asked.has(each));
+    const own = [fact, ...times];
+    if (seen.includes(fact) && (areHarmless || (seen.length > own.length && (yield* keepsMargin(own)))))
+      continue;
+    const objections = yield* bench.objections(own.map(endOf));
+    const ends = [fact.watch.unfavourable, fact.watch.ordinary] as const;
+    if (objections.length === 0) withstood.push(endOf(fact));
+    else asked.set(fact, yield* ask(fact, ends, objections, withValues(bench, times.map(endOf)), question));
+  }
+  return { questions: [...asked.values()], withstood };
+}
+
+const withValues = (bench: Bench, given: readonly FactValue[]): Bench => ({
+  ...bench,
+  compare: (values) => bench.compare([...given, ...values]),
+  objections: (values) => bench.objections([...given, ...values]),
+});
+
+function* checkFailure(
+  near: readonly NearFact[],
+  bench: Bench,
+  { shown, reasons }: Decision,
+  question: Question,
+): Procedure<FactFindings> {
+  const results = shown.evaluator.expectations();
+  const ends = near.map(({ fact }): FactValue => [fact, fact.watch.favourable]);
+  const { strains, kept } = yield* bench.compare(ends);
+  const isMissed = (strain: number, i: number) =>
+    results[i]!.verdict === 'fail' && strain >= Math.min(INPUTS.clearMiss, halfway(strainOf(results[i]!)));
+  if (kept.some(isFailure) || strains.some(isMissed)) return NOTHING;
+  if ((yield* bench.objections(ends)).length > 0) return { questions: [], withstood: ends };
+  const questions: FactQuestion[] = [];
+  for (const end of ends) {
+    const [fact, favourable] = end;
+    if (
+      questions.length < INPUTS.questionsMax &&
+      (ends.length === 1 || (yield* bench.objections([end])).length === 0)
+    )
+      questions.push(yield* ask(fact, [fact.watch.ordinary, favourable], reasons, bench, question));
+  }
+  const together = ends.map(([fact, value]) => ({
+    ...questionOf(fact, value, reasons, bench.scenario),
+    isJoint: true as const,
+  }));
+  return { questions: questions.length > 0 ? questions : together, withstood: [] };
+}
+
+/** The strain at which half of the distance to the bound is left. */
+const halfway = (strain: number): number => (1 + strain) / 2;
+
+function* ask(
+  fact: UnstatedFact,
+  ends: readonly [bad: number, good: number],
+  objections: readonly Reason[],
+  bench: Bench,
+  { facts }: Question,
+): Procedure<FactQuestion> {
+  function* seemsToPass(value: number): Procedure<boolean> {
+    const { strains, added, kept } = yield* bench.compare([[fact, value]]);
+    return added.length === 0 && !kept.some(isFailure) && strains.every((each) => !(each > INPUTS.clearPass));
+  }
+  function* passes(value: number): Procedure<boolean> {
+    return (yield* bench.objections([[fact, value]])).length === 0;
+  }
+  const turn = facts === 'checked' ? undefined : yield* turningPoint(fact.watch, ends, seemsToPass, passes);
+  return questionOf(fact, turn, objections, bench.scenario);
+}
+
+function questionOf(
+  fact: UnstatedFact,
+  turn: number | undefined,
+  objections: readonly Reason[],
+  scenario: Scenario,
+): FactQuestion {
+  const { unit, noun, favourable, unfavourable } = fact.watch;
+  const textOf = (value: number) => factText([fact, value], scenario);
+  return {
+    setting: settingOf(fact),
+    group: fact.group,
+    noun: noun ?? fact.path.at(-1)!,
+    unit,
+    assumed: fact.text,
+    low: textOf(Math.min(favourable, unfavourable)),
+    high: textOf(Math.max(favourable, unfavourable)),
+    ...(turn !== undefined && { passesWith: textOf(turn) }),
+    expectations: objections.flatMap((each) => (each.kind === 'expectation' ? each.expectation.text : [])),
+  };
+}
+
+/** The line under `Assumed` for a fact at whose end the verdict holds. */
+export const assumedOf = (end: FactValue, scenario: Scenario): Assumed => ({
+  setting: settingOf(end[0]),
+  value: end[0].text,
+  effect: 'withstood',
+  end: factText(end, scenario),
+  amount: 1,
+});
+
+function* createBench(question: Question, shown: Trial, decide: Decider): Procedure<Bench> {
+  const { scenario, evaluator } = shown;
+  const base = yield* sampleOf(shown, question);
+  const seeds = base.evaluator.runs.map(({ seed }) => seed);
+  const strainsOf = (trial: Trial) => trial.evaluator.expectations().map(strainOf);
+  const othersOf = (trial: Trial) => reasonsOf(trial, question).filter(({ kind }) => kind !== 'expectation');
+  const [all, before, known] = [strainsOf({ scenario, evaluator }), strainsOf(base), othersOf(base)];
+  const isKnown = (reason: Reason) => known.some(({ kind }) => kind === reason.kind);
+  return {
+    scenario,
+    *compare(values) {
+      const trial = yield* trialOf(withFactValues(withTimes(scenario, {}), values), question.models, seeds);
+      const others = othersOf(trial);
+      return {
+        strains: strainsOf(trial).map(
+          (each, i) => each + (all[i]! - before[i]!) * Math.min(1, each / before[i]! || 1),
+        ),
+        added: others.filter((each) => !isKnown(each)),
+        kept: others.filter(isKnown),
+      };
+    },
+    *objections(values) {
+      const { reasons } = yield* decide((each) => withFactValues(each, values));
+      return reasons.filter(isObjection);
+    },
+  };
+}
+
+/** The first runs of a trial: a tenth of them, or as many as it takes to measure every bound. */
+function* sampleOf(shown: Trial, { models }: Question): Procedure<Trial> {
+  const seeds = shown.evaluator.runs.map(({ seed }) => seed);
+  for (let count = Math.ceil(seeds.length / FLOOR.seeds); count < seeds.length; count *= 2) {
+    const trial = yield* trialOf(shown.scenario, models, seeds.slice(0, count));
+    if (!trial.evaluator.expectations().map(strainOf).some(Number.isNaN)) return trial;
+  }
+  return shown;
+}

@@ -1,0 +1,29 @@
+/** How a parameter declares that it is a fact about the machine or the product, and not a design choice. */
+
+/**
+ * A capacity or a time that a file may leave out. No verdict rests on its default: a pass must also hold at the unfavourable end
+ * of its range, and a failure at the favourable end.
+ */
+export interface Fact {
+  /** The lowest and the highest ordinary value, in scenario notation. */
+  readonly range: readonly [low: string | number, high: string | number];
+  /** Where the range comes from. */
+  readonly source: string;
+  /**
+   * For a capacity, the resource that it limits. For a time, the resource or the measure that records each use of it. A fact that
+   * is hardly used then costs no run.
+   */
+  readonly seenIn?: string;
+  /** What a question calls it, as in `the service time of db`. The default is its name. */
+  readonly noun?: string;
+}
+
+/** Adds a fact to the definition of a count, a bandwidth, a duration or a delay. */
+export const asFact = <const S extends object>(spec: S, fact: Fact): S => ({ ...spec, fact });
+
+/** The cores of a node. */
+export const CORES_FACT: Fact = {
+  range: [1, 192],
+  source: 'From a container with one CPU to the largest general-purpose machine of Amazon EC2, m7i.48xlarge',
+  seenIn: 'cores',
+};

@@ -1,0 +1,104 @@
+/** The facts that a file leaves out, and the same scenario with other values of them. */
+
+import { type Distribution, dividedBy, mean, printDistribution } from '../../language/distributions/index.js';
+import { parseQuantity } from '../../language/quantity.js';
+import { notation } from '../../language/quantity-format.js';
+import type { Fact } from '../../model/facts.js';
+import { NETWORK } from '../../sim/world/wire/sizes.js';
+import type { Expectation } from '../expectations/index.js';
+import type { NodeGroup, Scenario } from '../scenario.js';
+import { withValueAt } from './apply.js';
+import type { FactWatch, Unstated } from './unstated.js';
+
+export type UnstatedFact = Unstated & { readonly watch: FactWatch };
+
+/** A fact with a value, in its unit. */
+export type FactValue = readonly [fact: UnstatedFact, value: number];
+
+export const isFact = (each: Unstated): each is UnstatedFact => each.watch?.kind === 'fact';
+
+/**
+ * @param kind that of the declaration
+ * @param value the default, as the scenario holds it
+ */
+export function watchOfFact({ range, seenIn, noun }: Fact, kind: unknown, value: unknown): FactWatch {
+  const unit = kind === 'count' || kind === 'bandwidth' ? kind : 'duration';
+  const [low, high] = range.map((end) => {
+    const read =
+      unit === 'count' ? ({ ok: true, value: Number(end) } as const) : parseQuantity(unit, String(end));
+    if (read.ok && read.value > 0) return read.value;
+    throw new TypeError(`the range of a fact needs a ${unit} above zero, but has ${end}`);
+  }) as [number, number];
+  const [unfavourable, favourable] = unit === 'duration' ? [high, low] : [low, high];
+  const distribution = distributionOf(value);
+  const ordinary = distribution ? mean(distribution) : typeof value === 'number' ? value : Infinity;
+  return { kind: 'fact', unit, ordinary, unfavourable, favourable, seenIn, noun };
+}
+
+/** The scenario in which the facts have these values. */
+export function withFactValues<S extends Scenario>(scenario: S, values: readonly FactValue[]): S {
+  const stating = (group: NodeGroup): NodeGroup =>
+    values.reduce(
+      (result, [fact, value]) =>
+        fact.group === group.name
+          ? (withValueAt(result, fact.path, dataOf(fact, value, group)) as NodeGroup)
+          : result,
+      group,
+    );
+  const expect = scenario.expect.map((each) => values.reduce(withResourceOf, each));
+  return { ...scenario, nodes: scenario.nodes.map(stating), expect };
+}
+
+/** The value in the notation of scenario files. */
+export function factText([fact, value]: FactValue, { nodes }: Scenario): string {
+  const { unit } = fact.watch;
+  if (value === Infinity) return 'unlimited';
+  if (unit === 'count') return isPool(fact) ? `pool(${value})` : String(value);
+  const own = distributionOf(dataOf(fact, value, nodes.find(({ name }) => name === fact.group)!));
+  if (own) return printDistribution(own);
+  return unit === 'bandwidth' ? bitsText(8 * value) : notation(unit, value);
+}
+
+const bitsText = (bits: number): string => (bits < 1e9 ? `${bits / 1e6}Mbps` : `${bits / 1e9}Gbps`);
+
+const isPool = ({ path }: Unstated): boolean => path[0] === 'calls';
+
+/** The value in the form of the default. A distribution keeps its shape. */
+function dataOf(fact: UnstatedFact, value: number, group: NodeGroup): unknown {
+  if (isPool(fact)) return { kind: 'pool', size: value, queueLimit: Infinity, queueTimeout: Infinity };
+  if (fact.path[0] === 'bandwidth') return { in: value, out: value };
+  const data = fact.path.reduce((outer: object, key) => Reflect.get(outer, key), group);
+  const own = distributionOf(data);
+  if (own === undefined) return value;
+  const scaled: Distribution =
+    own.kind === 'constant' ? { kind: 'constant', value } : dividedBy(own, mean(own) / value);
+  return own === data ? scaled : 'other' in data ? { delays: [], other: scaled } : { distribution: scaled };
+}
+
+function distributionOf(data: unknown): Distribution | undefined {
+  if (typeof data !== 'object' || data === null) return undefined;
+  const { distribution, other, kind } = data as {
+    distribution?: Distribution;
+    other?: Distribution;
+    kind?: string;
+  };
+  return distribution ?? other ?? (kind === undefined ? undefined : (data as Distribution));
+}
+
+/** A bound on the utilisation of a group also applies to a resource that gets a limit. */
+function withResourceOf(bound: Expectation, value: FactValue): Expectation {
+  if (bound.kind === 'in every')
+    return { ...bound, inner: withResourceOf(bound.inner, value) as typeof bound.inner };
+  const [{ group, path, watch }] = value;
+  if (bound.kind !== 'bound' || bound.of !== group || !bound.station?.isOfBusiest) return bound;
+  const added =
+    path[0] === 'bandwidth'
+      ? Object.values(NETWORK)
+      : path[0] === 'params' && watch.ordinary === Infinity
+        ? watch.seenIn
+        : undefined;
+  const { resource, among = [resource] } = bound.station;
+  return added
+    ? { ...bound, station: { ...bound.station, among: [...new Set(among.concat(added))] } }
+    : bound;
+}
