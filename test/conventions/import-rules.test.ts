@@ -19,7 +19,7 @@ type Graph = ReadonlyMap<string, readonly string[]>;
 const MAY_IMPORT = {
   'src/kernel': [],
   'src/model': ['src/kernel'],
-  'src/language': ['src/kernel', 'src/model/(change|params).ts'],
+  'src/language': ['src/kernel', 'src/model/(change|facts|params).ts'],
   'src/analysis': ['src/kernel', 'src/language'],
   'src/sim': ['src/(kernel|model|language|analysis)'],
   'src/scenario': ['src/(kernel|model|language|analysis|sim)'],
@@ -43,7 +43,7 @@ const EXPERIMENT = ['run', 'predict', 'verdict', 'collapse', 'episodes', 'explai
 );
 
 const OURS = '^(src|models|reports)/';
-const PROCEDURES = '^src/experiment/verdict/((times|probes)/|(trials|sample|verdict|variants).ts)';
+const PROCEDURES = '^src/experiment/verdict/((times|inputs|probes)/|(trials|sample|verdict|variants).ts)';
 const forbid = (name: string, from: Paths, to: Paths) => ({ name, from, to });
 const within = (folders: readonly string[]) => folders.map((folder) => `^${folder}(/|$)`);
 const MODEL_API = ['src/model/index.ts', 'models/(kit|clocks)', 'models/[^/]+/api.ts', 'models/$1'];

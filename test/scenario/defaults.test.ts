@@ -201,8 +201,6 @@ describe('assumed values', () => {
     ['clients.users.timeout', 'timed out', 20, HANGING],
     ['nodes.api.calls.db.timeout', 'timed out', 20, { ...HANGING, 'clients.users.timeout': '20s' }],
     ['nodes.db.params.maxConnections', 'rejected', 50, BURST],
-    ['nodes.api.params.cores', 'used hardware', 3, HEAVY],
-    ['nodes.api.params.threads', 'used', 3, HEAVY],
     ['clients.users.operations', 'load', 1, { expect: '[ p50(users) < 1s ]' }],
     [
       'clients.users.balance',
@@ -219,7 +217,7 @@ describe('assumed values', () => {
     },
   );
 
-  test('stated threads imply a core for each', () => {
-    expect(assumedOf({ ...HEAVY, 'nodes.api.params.threads': '8' })).toEqual({});
+  test('unlimited threads are not listed', () => {
+    expect(assumedOf(HEAVY)).toEqual({});
   });
 });

@@ -61,7 +61,7 @@ function ofCapacity(
       sumOf(all, ({ busy }) => busy) /
       Math.max(
         1,
-        sumOf(all, ({ completed }) => completed),
+        sumOf(all, ({ offered }) => offered),
       );
     const busiest = Math.max(...perWindow(series, cells, ({ busy }) => busy));
     return { load: (factor * busiest) / series.grid.step, delay: Math.max(0, peak - 1) * service };

@@ -121,6 +121,9 @@ export const OBSERVATIONS_MIN = 200;
 /** A bound that holds over a stated duration gets a warning if an outage misses it by this share. */
 export const DILUTION_MIN = 0.2;
 
+/** The use of a bound by a metric without a finite value, or by a violated property. */
+export const USED_MAX = 1000;
+
 /** The check of uncertain inputs. */
 export const INPUTS = {
   /** A fact costs no run if it could take at most this share of the distance to every bound and timer. */

@@ -4,6 +4,7 @@ import { type Distribution, dividedBy, mean, printDistribution } from '../../lan
 import { parseQuantity } from '../../language/quantity.js';
 import { notation } from '../../language/quantity-format.js';
 import type { Fact } from '../../model/facts.js';
+import { STARTS } from '../../sim/deployments/lifecycle.js';
 import { NETWORK } from '../../sim/world/wire/sizes.js';
 import type { Expectation } from '../expectations/index.js';
 import type { NodeGroup, Scenario } from '../scenario.js';
@@ -16,6 +17,13 @@ export type UnstatedFact = Unstated & { readonly watch: FactWatch };
 export type FactValue = readonly [fact: UnstatedFact, value: number];
 
 export const isFact = (each: Unstated): each is UnstatedFact => each.watch?.kind === 'fact';
+
+/** Whether a capacity that is simulated as unlimited hides the effect of a time: that of its work, or that until more nodes run. */
+export const occupies = (time: UnstatedFact, capacity: UnstatedFact): boolean =>
+  time.watch.unit === 'duration' &&
+  capacity.watch.ordinary === Infinity &&
+  time.group === capacity.group &&
+  [capacity.watch.seenIn, STARTS].includes(time.watch.seenIn);
 
 /**
  * @param kind that of the declaration

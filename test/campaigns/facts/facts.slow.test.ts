@@ -11,7 +11,7 @@ import { type System, systemOf } from './systems.js';
 /** @param removed how many of the facts the file leaves out */
 function verdictOf({ text, facts }: System, removed: number, check: 'checked' | 'given' = 'checked') {
   const settings = facts.slice(removed).map(([path, value]) => ({ path, value }));
-  const parsed = parseScenario(text, { models, settings });
+  const parsed = parseScenario(text, { file: 'facts.yaml', models, settings });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed));
   const run = (scenario, seed) => runOne(scenario, models, seed, { histories: 'needed' });
   return decidedBy(run, parsed.scenario, 3, models, undefined, check).verdict;

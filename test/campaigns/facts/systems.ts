@@ -18,10 +18,13 @@ const KINDS: Record<string, (draw: (low: number, high: number) => number) => Rec
     };
   },
   'nodes.db.params.cores': (draw) => ({ fact: '1', rate: `${Math.round(draw(240, 400))}`, query: '4.5ms' }),
-  'nodes.db.params.service': (draw) => ({ fact: `${draw(3, 5).toFixed(1)}ms`, bound: 'p50(users) < 7.4ms' }),
+  'nodes.db.params.service': (draw) => ({
+    fact: `${draw(3, 5).toFixed(1)}ms`,
+    bound: 'p50(users.read) < 6.8ms',
+  }),
   'nodes.db.disk.sync': (draw) => ({
     fact: `${draw(2.2, 3).toFixed(1)}ms`,
-    bound: 'p50(users.write) < 7.5ms',
+    bound: 'p50(users.write) < 6.5ms',
   }),
   'nodes.api.bandwidth': (draw) => {
     const gbps = Math.round(draw(1, 10));
@@ -30,9 +33,9 @@ const KINDS: Record<string, (draw: (low: number, high: number) => number) => Rec
   'nodes.api.lifecycle.start': (draw) => ({
     fact: `${Math.round(draw(60, 120))}s`,
     cores: '1',
-    work: '100ms',
-    arrivals: `profile(0s: 10/s, 30s: 10/s, ${Math.round(draw(120, 180))}s: 60/s)`,
-    bound: 'p99(users) < 3s in every 30s',
+    work: '500ms',
+    arrivals: `profile(0s: 2/s, 30s: 2/s, ${Math.round(draw(120, 180))}s: 12/s)`,
+    bound: 'max(users) < 15s',
   }),
 };
 
@@ -59,6 +62,8 @@ export function systemOf(index: number): System {
   const rest = Object.entries(others).filter(([path]) => path !== deciding);
   const second = Math.floor(random() * rest.length);
   const text = `
+${own.arrivals ? 'duration: 4min' : 'duration: 10s'}
+warmUp: 1s
 nodes:
   api: { model: service, count: 2, params: { ${random() < 0.5 ? 'threads: 200, ' : ''}operations: [ compute ${work}, call db ] } }
   db: { model: database }

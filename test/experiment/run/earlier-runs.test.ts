@@ -55,7 +55,7 @@ test('a lag that grows takes one simulation of each seed, and holds until the fi
   const counted = counting();
   const text = `
 nodes:
-  jobs: { model: queue, params: { consumers: api } }
+  jobs: { model: queue, disk: { sync: 1ms }, params: { consumers: api } }
   api: { model: service, params: { threads: 1, operations: [ wait 1050ms ] } }
 clients: { users: { target: jobs, arrivals: constant(1/s) } }
 duration: 60s

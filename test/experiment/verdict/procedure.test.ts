@@ -19,6 +19,7 @@ import {
   CLEAR_FACTOR,
   FLOOR,
   GROWTH,
+  INPUTS,
   LEAD,
   LENGTH,
   LENGTHENINGS_MAX,
@@ -407,7 +408,16 @@ test('the table in the documentation has the values of the code', () => {
   const ofWork = [FLOOR, SEEDS, CEILING, BUDGET, ALLOWANCE, PROGRAM_WEIGHT, RUN_OVERHEAD];
   const ofTimes = [USUAL_DURATION, LENGTH, LEAD, GROWTH, LENGTHENINGS_MAX, MOVES];
   const ofStopping = [SEEDS_PER_CHOICE, CHOICES_MAX, CLEAR_FACTOR, VIOLATING_SHARE_MAX];
-  const all = [...ofWork, ...ofTimes, ...ofStopping, 1 / BEGINNING, ERRORS_MIN, OVERLOAD_MIN, SATURATED]
+  const all = [
+    ...ofWork,
+    ...ofTimes,
+    ...ofStopping,
+    1 / BEGINNING,
+    ERRORS_MIN,
+    OVERLOAD_MIN,
+    SATURATED,
+    INPUTS.far,
+  ]
     .flatMap((each) => (typeof each === 'number' ? each : Object.values(each)))
     .map((value) => (value >= SECOND ? value / SECOND : value));
   expect(numbers.toSorted()).toEqual(all.toSorted());

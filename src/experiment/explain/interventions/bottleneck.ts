@@ -7,7 +7,7 @@
 import type { Bottleneck } from '../../../analysis/results/advice.js';
 import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
-import { usedBy } from '../../verdict/inputs/strain.js';
+import { usedBy } from '../../verdict/bounds/strain.js';
 import { freshSeeds } from '../../verdict/until-ci.js';
 import { effectOf } from './advise.js';
 import type { Bench } from './bench.js';

@@ -5,7 +5,7 @@ import type { Advised, Diagnosis, Remedy } from '../../../analysis/results/advic
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import { groupOf } from '../../../scenario/expectations/index.js';
 import type { Override } from '../../../scenario/settings.js';
-import { usedBy } from '../../verdict/inputs/strain.js';
+import { usedBy } from '../../verdict/bounds/strain.js';
 import { addsCapacity, type Candidate, isFree, isFreePolicy } from './candidate.js';
 import { changesDuration } from './ladder.js';
 import type { Observation } from './observation.js';

@@ -6,7 +6,8 @@ import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { log, log1p } from '../../../kernel/math.js';
 import { scaleOf } from '../../verdict/bounds/finding.js';
-import { USED_MAX, usedBy } from '../../verdict/inputs/strain.js';
+import { usedBy } from '../../verdict/bounds/strain.js';
+import { USED_MAX } from '../../verdict/constants.js';
 import type { Observation } from './observation.js';
 
 export interface Score {

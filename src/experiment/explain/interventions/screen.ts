@@ -3,7 +3,7 @@
 import { valuesNeeded } from '../../../analysis/metrics/histogram.js';
 import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { type Expectation, isMetric } from '../../../scenario/expectations/index.js';
-import { usedBy } from '../../verdict/inputs/strain.js';
+import { usedBy } from '../../verdict/bounds/strain.js';
 import type { Bench } from './bench.js';
 import { type Excerpt, excerptOf } from './excerpt.js';
 import type { Observation } from './observation.js';

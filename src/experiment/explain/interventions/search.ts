@@ -8,7 +8,7 @@
 
 import { greatest, numbersFrom, put } from '../../../kernel/collect.js';
 import type { Override } from '../../../scenario/settings.js';
-import { usedBy } from '../../verdict/inputs/strain.js';
+import { usedBy } from '../../verdict/bounds/strain.js';
 import { addsCapacity, type Candidate, isFree } from './candidate.js';
 import { pressureOn } from './observation.js';
 import { type Clues, priorityIn } from './priority.js';

@@ -3,7 +3,7 @@
 import type { Diagnosis } from '../../../analysis/results/advice.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { withoutWindow } from '../../../scenario/expectations/index.js';
-import { usedBy } from '../../verdict/inputs/strain.js';
+import { usedBy } from '../../verdict/bounds/strain.js';
 import { addsCapacity, type Candidate } from './candidate.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';

@@ -28,7 +28,7 @@ import type { Point } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
 import type { RunSummary } from '../../run/summary.js';
 import { valueOverRuns } from '../../verdict/bounds/per-run.js';
-import { isUnmet } from '../../verdict/inputs/strain.js';
+import { isUnmet } from '../../verdict/bounds/strain.js';
 import { metricsOf } from '../../verdict/statistics/statistics.js';
 import { trackSteadiness } from '../../verdict/steadiness.js';
 import { evaluatorOf } from '../../verdict/trials.js';

@@ -16,7 +16,7 @@ import type { Override } from '../../../scenario/settings.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
 import type { FinishedRun, Point } from '../../run/job.js';
 import type { Runner } from '../../run/runs.js';
-import { strainOf } from '../../verdict/inputs/strain.js';
+import { strainOf } from '../../verdict/bounds/strain.js';
 import { evaluatorOf } from '../../verdict/trials.js';
 import { collectFinished, runVariants } from '../../verdict/variants.js';
 import { observationOf } from '../interventions/observation.js';

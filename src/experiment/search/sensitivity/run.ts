@@ -18,7 +18,7 @@ import { remedyOf } from '../../explain/interventions/remedies.js';
 import { scorerOf } from '../../explain/interventions/score.js';
 import { extended, type Move, settingsOf } from '../../explain/interventions/search.js';
 import type { Runner } from '../../run/runs.js';
-import { usedBy } from '../../verdict/inputs/strain.js';
+import { usedBy } from '../../verdict/bounds/strain.js';
 import { freshSeeds } from '../../verdict/until-ci.js';
 import { createGauge, differenceOf, type Gauge, NO_METRIC } from './gauge.js';
 

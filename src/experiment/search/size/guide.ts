@@ -13,7 +13,7 @@ import { isListener } from '../../../sim/workload/client-group.js';
 import { changeOf, hasConstantLoad, mayResize } from '../../run/constant-load.js';
 import { relevantResources } from '../../run/key-classes.js';
 import { loadOf } from '../../run/load.js';
-import { usedBy } from '../../verdict/inputs/strain.js';
+import { usedBy } from '../../verdict/bounds/strain.js';
 import type { Axis } from './axis.js';
 import type { TestedValue } from './outcome.js';
 

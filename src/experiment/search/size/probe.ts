@@ -8,8 +8,8 @@ import { CONFIDENCE } from '../../../analysis/stats/interval.js';
 import { studentQuantile } from '../../../analysis/stats/student.js';
 import { pow } from '../../../kernel/math/pow.js';
 import { log } from '../../../kernel/math.js';
+import { usedBy } from '../../verdict/bounds/strain.js';
 import { SEEDS } from '../../verdict/constants.js';
-import { usedBy } from '../../verdict/inputs/strain.js';
 import { earlyStandardOf, standardOf } from '../../verdict/stopping.js';
 import type { SizeEvaluation } from './evaluate.js';
 

@@ -9,9 +9,11 @@
 import type { Assumed } from '../../../analysis/results/assumed.js';
 import type { FactQuestion } from '../../../analysis/results/facts.js';
 import type { Reason } from '../../../analysis/results/reason.js';
+import type { ExpectationResult } from '../../../analysis/results/result.js';
 import {
   type FactValue,
   factText,
+  occupies,
   type UnstatedFact,
   withFactValues,
 } from '../../../scenario/defaults/facts.js';
@@ -20,13 +22,18 @@ import { isCorrectness } from '../../../scenario/expectations/bounded.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { withTimes } from '../../run/other-times.js';
 import type { RunSummary } from '../../run/summary.js';
+import { isUnmet, strainOf } from '../bounds/strain.js';
 import { FLOOR, INPUTS } from '../constants.js';
-import { isFailure } from '../reasons.js';
+import { isFailure, type Outcome } from '../reasons.js';
 import { type Procedure, type Question, reasonsOf, type Trial, trialOf } from '../trials.js';
-import type { Decision } from '../verdict.js';
-import { type NearFact, nearFacts, occupies } from './near.js';
-import { isUnmet, strainOf } from './strain.js';
+import { type NearFact, nearFacts } from './near.js';
 import { turningPoint } from './turning-point.js';
+
+/** A verdict with the ordinary values, and the runs that show it. */
+interface Decision extends Outcome {
+  readonly expectations: readonly ExpectationResult[];
+  readonly shown: Trial;
+}
 
 export interface FactFindings {
   /** The facts on which the verdict rests. */
@@ -42,8 +49,8 @@ interface Bench {
   readonly scenario: Scenario;
   /** Compares a few runs with the same runs of the verdict. */
   compare(values: readonly FactValue[]): Procedure<Comparison>;
-  /** The reasons that stand against a pass. */
-  objections(values: readonly FactValue[]): Procedure<readonly Reason[]>;
+  /** The reasons of the verdict with these values. */
+  reasons(values: readonly FactValue[]): Procedure<readonly Reason[]>;
 }
 
 interface Comparison {
@@ -124,7 +131,7 @@ function* checkPass(
     const own = [fact, ...times];
     if (seen.includes(fact) && (areHarmless || (seen.length > own.length && (yield* keepsMargin(own)))))
       continue;
-    const objections = yield* bench.objections(own.map(endOf));
+    const objections = (yield* bench.reasons(own.map(endOf))).filter(isObjection);
     const ends = [fact.watch.unfavourable, fact.watch.ordinary] as const;
     if (objections.length === 0) withstood.push(endOf(fact));
     else asked.set(fact, yield* ask(fact, ends, objections, withValues(bench, times.map(endOf)), question));
@@ -135,7 +142,7 @@ function* checkPass(
 const withValues = (bench: Bench, given: readonly FactValue[]): Bench => ({
   ...bench,
   compare: (values) => bench.compare([...given, ...values]),
-  objections: (values) => bench.objections([...given, ...values]),
+  reasons: (values) => bench.reasons([...given, ...values]),
 });
 
 function* checkFailure(
@@ -150,13 +157,13 @@ function* checkFailure(
   const isMissed = (strain: number, i: number) =>
     results[i]!.verdict === 'fail' && strain >= Math.min(INPUTS.clearMiss, halfway(strainOf(results[i]!)));
   if (kept.some(isFailure) || strains.some(isMissed)) return NOTHING;
-  if ((yield* bench.objections(ends)).length > 0) return { questions: [], withstood: ends };
+  if ((yield* bench.reasons(ends)).some(isObjection)) return { questions: [], withstood: ends };
   const questions: FactQuestion[] = [];
   for (const end of ends) {
     const [fact, favourable] = end;
     if (
       questions.length < INPUTS.questionsMax &&
-      (ends.length === 1 || (yield* bench.objections([end])).length === 0)
+      (ends.length === 1 || !(yield* bench.reasons([end])).some(isObjection))
     )
       questions.push(yield* ask(fact, [fact.watch.ordinary, favourable], reasons, bench, question));
   }
@@ -175,14 +182,16 @@ function* ask(
   ends: readonly [bad: number, good: number],
   objections: readonly Reason[],
   bench: Bench,
-  { facts }: Question,
+  { facts, hasFixedRuns }: Question,
 ): Procedure<FactQuestion> {
   function* seemsToPass(value: number): Procedure<boolean> {
     const { strains, added, kept } = yield* bench.compare([[fact, value]]);
     return added.length === 0 && !kept.some(isFailure) && strains.every((each) => !(each > INPUTS.clearPass));
   }
   function* passes(value: number): Procedure<boolean> {
-    return (yield* bench.objections([[fact, value]])).length === 0;
+    const reasons = yield* bench.reasons([[fact, value]]);
+    // A fixed number of runs may be too few for any pass.
+    return hasFixedRuns ? !reasons.some(isObjection) : reasons.length === 0;
   }
   const turn = facts === 'checked' ? undefined : yield* turningPoint(fact.watch, ends, seemsToPass, passes);
   return questionOf(fact, turn, objections, bench.scenario);
@@ -219,12 +228,14 @@ export const assumedOf = (end: FactValue, scenario: Scenario): Assumed => ({
 });
 
 function* createBench(question: Question, shown: Trial, decide: Decider): Procedure<Bench> {
-  const { scenario, evaluator } = shown;
+  const { scenario } = shown;
   const base = yield* sampleOf(shown, question);
   const seeds = base.evaluator.runs.map(({ seed }) => seed);
   const strainsOf = (trial: Trial) => trial.evaluator.expectations().map(strainOf);
   const othersOf = (trial: Trial) => reasonsOf(trial, question).filter(({ kind }) => kind !== 'expectation');
-  const [all, before, known] = [strainsOf({ scenario, evaluator }), strainsOf(base), othersOf(base)];
+  const all = strainsOf(shown);
+  const before = strainsOf(base);
+  const known = othersOf(base);
   const isKnown = (reason: Reason) => known.some(({ kind }) => kind === reason.kind);
   return {
     scenario,
@@ -239,9 +250,8 @@ function* createBench(question: Question, shown: Trial, decide: Decider): Proced
         kept: others.filter(isKnown),
       };
     },
-    *objections(values) {
-      const { reasons } = yield* decide((each) => withFactValues(each, values));
-      return reasons.filter(isObjection);
+    *reasons(values) {
+      return (yield* decide((each) => withFactValues(each, values))).reasons;
     },
   };
 }

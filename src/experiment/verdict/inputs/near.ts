@@ -2,12 +2,12 @@
 
 import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { MILLISECOND } from '../../../kernel/time.js';
-import { isFact, type UnstatedFact } from '../../../scenario/defaults/facts.js';
+import { isFact, occupies, type UnstatedFact } from '../../../scenario/defaults/facts.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { type FactUse, greaterUse } from '../../run/fact-use.js';
 import type { RunSummary } from '../../run/summary.js';
+import { usedBy } from '../bounds/strain.js';
 import { INPUTS } from '../constants.js';
-import { usedBy } from './strain.js';
 
 type Run = Pick<RunSummary, 'facts'>;
 
@@ -56,10 +56,3 @@ export function nearFacts(
     .sort((a, b) => b.all.load - a.all.load || 0)
     .map(({ fact, own, all }) => ({ fact, isUsedElsewhere: all.load > 2 * own.load }));
 }
-
-/** Whether a time is spent at a capacity that is simulated as unlimited. */
-export const occupies = (time: UnstatedFact, capacity: UnstatedFact): boolean =>
-  time.watch.unit === 'duration' &&
-  capacity.watch.ordinary === Infinity &&
-  time.group === capacity.group &&
-  time.watch.seenIn === capacity.watch.seenIn;

@@ -31,7 +31,8 @@ export function* turningPoint(
     good > bad
       ? Math.min(good, Math.max(rounded(value * factor), unit === 'count' ? value + 1 : 0))
       : Math.max(good, rounded(value / factor));
-  let [failing, passing] = [bad, good];
+  let failing = bad;
+  let passing = good;
   for (let i = 0; i < INPUTS.stepsMax; i++) {
     const isOpen = passing === 0 || passing === Infinity;
     const next = isOpen ? towardsGood(failing, INPUTS.stride) : rounded(Math.sqrt(failing * passing));

@@ -8,7 +8,7 @@ import { models } from '../../../support/small-scenario.js';
 /** The verdict of three runs, the facts that it asks for, and the number of runs that it took. */
 function verdictOf(text: string, set: Record<string, string> = {}) {
   const settings = Object.entries(set).map(([path, value]) => ({ path, value }));
-  const parsed = parseScenario(text, { models, settings });
+  const parsed = parseScenario(text, { file: 'facts.yaml', models, settings });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed));
   let runs = 0;
   const run = (scenario, seed) => {
@@ -98,7 +98,7 @@ describe('cores', () => {
 test('one large response needs a bandwidth although the link is idle', () => {
   const download = file(
     service('cores: 4,', 'compute 1ms'),
-    'arrivals: poisson(1/s), responseSize: 50MB',
+    'arrivals: constant(1/s), responseSize: 50MB',
     'max(users) < 100ms',
   );
   const { facts } = verdictOf(download);
@@ -140,7 +140,7 @@ describe('a time', () => {
 
 test('a violated property fails whatever the facts are', () => {
   const stale = file(
-    'api: { model: database, count: 3 }',
+    'api: { model: database, count: 3, params: { applyTime: 5ms } }',
     'arrivals: poisson(200/s), balance: read-replicas, keys: uniform(1)',
     'linearizable(users)',
   );

@@ -2,10 +2,8 @@
 
 import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { isViolated, usedShare } from '../../../analysis/results/subject.js';
-import { scaleOf } from '../bounds/finding.js';
-
-/** The use of a bound by a metric without a finite value, or by a violated property. */
-export const USED_MAX = 1000;
+import { USED_MAX } from '../constants.js';
+import { scaleOf } from './finding.js';
 
 /** The share of its bound that an expectation uses. It is above 1 if the expectation is violated. */
 export function usedBy({ verdict, metric }: ExpectationResult): number {
