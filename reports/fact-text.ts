@@ -6,7 +6,7 @@ const all = (parts: readonly string[]): string => new Intl.ListFormat('en-GB').f
 /** What the verdict depends on, as a clause. */
 export const factsCause = (questions: readonly FactQuestion[]): string =>
   questions.every(({ passesWith }) => passesWith !== undefined)
-    ? `it passes if ${all(questions.map(conditionOf))}`
+    ? `it passes if ${all(questions.map((each) => conditionOf(each) + rarityOf(each)))}`
     : `it depends on ${all(questions.map((each) => `${subjectOf(each)} (ordinarily ${each.low} to ${each.high})`))}`;
 
 /** The lines to write, as a sentence without its full stop. */
@@ -34,6 +34,9 @@ export const searchQuestionTitle = ({ facts }: SearchQuestion): string =>
   `The answer depends on ${all(facts.map(subjectOf))}`;
 
 const subjectOf = ({ noun, group }: FactQuestion): string => `the ${noun} of ${group}`;
+
+const rarityOf = ({ isBeyondRange, low, high }: FactQuestion): string =>
+  isBeyondRange ? ` (${low} to ${high} are ordinary)` : '';
 
 function conditionOf(question: FactQuestion): string {
   const { unit, group, noun, passesWith } = question;

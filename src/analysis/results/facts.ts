@@ -14,6 +14,7 @@ const question = record('An unstated fact whose ordinary values give different v
   low: text('The lowest ordinary value.'),
   high: text('The highest ordinary value.'),
   passesWith: text('The least favourable value with which the scenario was seen to pass.').exactOptional(),
+  isBeyondRange: mark('Present if that value is outside the ordinary range.'),
   isJoint: mark('Present if it passes only with the other facts of this list at their values too.'),
   expectations: texts(
     'The expectations that depend on it. Empty if it only decides whether a backlog grows.',

@@ -131,7 +131,7 @@ export const INPUTS = {
   /** A few runs show a failure if they use this multiple of a bound. */
   clearMiss: 2,
   /** The search for a turning point takes a few runs for a pass if they use at most this share of each bound. */
-  clearPass: 0.95,
+  clearPass: 0.85,
   /** That search leaves an unlimited or free default by this factor at a time. */
   stride: 4,
   /** It ends when its next step would be less than this factor, or after this many steps. */

@@ -82,7 +82,12 @@ function* decideChanged(
   const scenario = hasOpenTimes(stated)
     ? yield* chooseTimes(stated, question.models, question)
     : change(withTimes(first.scenario, {}));
-  const own = { ...question, scenario: stated, stopping: { ...question.stopping, isScreening: true } };
+  const runsMax = Math.max(FLOOR.seeds, first.evaluator.runs.length);
+  const own = {
+    ...question,
+    scenario: stated,
+    stopping: { ...question.stopping, runsMax, isScreening: true },
+  };
   const measured = yield* repeated(first, scenario, {
     ...own,
     isScreening: true,

@@ -1,8 +1,8 @@
 /** The facts that a file leaves out, and the same scenario with other values of them. */
 
+import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import { type Distribution, dividedBy, mean, printDistribution } from '../../language/distributions/index.js';
 import { parseQuantity } from '../../language/quantity.js';
-import { notation } from '../../language/quantity-format.js';
 import type { Fact } from '../../model/facts.js';
 import { STARTS } from '../../sim/deployments/lifecycle.js';
 import { NETWORK } from '../../sim/world/wire/sizes.js';
@@ -63,8 +63,9 @@ export function factText([fact, value]: FactValue, { nodes }: Scenario): string 
   if (value === Infinity) return 'unlimited';
   if (unit === 'count') return isPool(fact) ? `pool(${value})` : String(value);
   const own = distributionOf(dataOf(fact, value, nodes.find(({ name }) => name === fact.group)!));
-  if (own) return printDistribution(own);
-  return unit === 'bandwidth' ? bitsText(8 * value) : notation(unit, value);
+  if (own && own.kind !== 'constant') return printDistribution(own);
+  if (unit === 'bandwidth') return bitsText(8 * value);
+  return value < SECOND ? `${value / MILLISECOND}ms` : `${value / SECOND}s`;
 }
 
 const bitsText = (bits: number): string => (bits < 1e9 ? `${bits / 1e6}Mbps` : `${bits / 1e9}Gbps`);

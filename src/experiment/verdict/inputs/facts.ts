@@ -21,6 +21,7 @@ import { settingOf } from '../../../scenario/defaults/unstated.js';
 import { isCorrectness } from '../../../scenario/expectations/bounded.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { withTimes } from '../../run/other-times.js';
+import type { PlanChanges } from '../../run/run-plan.js';
 import type { RunSummary } from '../../run/summary.js';
 import { isUnmet, strainOf } from '../bounds/strain.js';
 import { FLOOR, INPUTS } from '../constants.js';
@@ -47,8 +48,10 @@ export type Decider = (change: <S extends Scenario>(scenario: S) => S) => Proced
 
 interface Bench {
   readonly scenario: Scenario;
+  /** For each expectation, the share of its bound that it uses with the ordinary values. */
+  readonly strains: readonly number[];
   /** Compares a few runs with the same runs of the verdict. */
-  compare(values: readonly FactValue[]): Procedure<Comparison>;
+  compare(values: readonly FactValue[], plan?: PlanChanges): Procedure<Comparison>;
   /** The reasons of the verdict with these values. */
   reasons(values: readonly FactValue[]): Procedure<readonly Reason[]>;
 }
@@ -59,6 +62,9 @@ interface Comparison {
   /** The reasons that no expectation covers, if the runs of the verdict lack them, and if they have them too. */
   readonly added: readonly Reason[];
   readonly kept: readonly Reason[];
+  readonly reasons: readonly Reason[];
+  /** Whether they miss a bound by so much that no other runs would meet it. */
+  readonly isClearMiss: boolean;
 }
 
 const NOTHING: FactFindings = { questions: [], withstood: [] };
@@ -82,7 +88,9 @@ export function* checkFacts(
   );
   if (near.length === 0) return NOTHING;
   const bench = yield* createBench(question, shown, decide);
-  return yield* (verdict === 'pass' ? checkPass : checkFailure)(near, bench, decision, question);
+  return yield* verdict === 'pass'
+    ? checkPass(near, bench, question)
+    : checkFailure(near, bench, decision, question);
 }
 
 /** A violated property, or a check of nothing, fails whatever the facts are. */
@@ -103,35 +111,25 @@ export function canMove({ watch }: UnstatedFact, verdict: 'pass' | 'fail'): bool
     : !watch.isOfProduct && isBetter(watch.favourable, watch.ordinary);
 }
 
-function* checkPass(
-  near: readonly NearFact[],
-  bench: Bench,
-  { shown }: Decision,
-  question: Question,
-): Procedure<FactFindings> {
-  const before = shown.evaluator.expectations().map(strainOf);
+function* checkPass(near: readonly NearFact[], bench: Bench, question: Question): Procedure<FactFindings> {
+  const before = bench.strains;
   const endOf = (fact: UnstatedFact): FactValue => [fact, fact.watch.unfavourable];
-  function* keepsMargin(facts: readonly UnstatedFact[]): Procedure<boolean> {
-    const { strains, added } = yield* bench.compare(facts.map(endOf));
-    return (
-      added.length === 0 && strains.every((each, i) => each <= Math.max(before[i]!, halfway(before[i]!)))
-    );
-  }
+  const keepsMargin = ({ strains, added }: Comparison) =>
+    added.length === 0 && strains.every((each, i) => each <= Math.max(before[i]!, halfway(before[i]!)));
   const all = near.map(({ fact }) => fact);
   const seen = near.flatMap(({ fact, isUsedElsewhere }) => (isUsedElsewhere ? [] : fact));
-  const areHarmless = seen.length > 0 && (yield* keepsMargin(seen));
+  const areHarmless = seen.length > 0 && keepsMargin(yield* bench.compare(seen.map(endOf)));
   const asked = new Map<UnstatedFact, FactQuestion>();
   const withstood: FactValue[] = [];
   // An unlimited capacity hides what a longer time would cost it, so it is tested after such times, and with those that hold.
-  for (const fact of all.toSorted(
-    (a, b) => Number(all.some((each) => occupies(each, a))) - Number(all.some((each) => occupies(each, b))),
-  )) {
-    if (asked.size === INPUTS.questionsMax) break;
+  const isOccupied = (fact: UnstatedFact) => Number(all.some((each) => occupies(each, fact)));
+  for (const fact of all.toSorted((a, b) => isOccupied(a) - isOccupied(b))) {
+    if (asked.size === INPUTS.questionsMax || (areHarmless && seen.includes(fact))) continue;
     const times = all.filter((each) => occupies(each, fact) && !asked.has(each));
-    const own = [fact, ...times];
-    if (seen.includes(fact) && (areHarmless || (seen.length > own.length && (yield* keepsMargin(own)))))
-      continue;
-    const objections = (yield* bench.reasons(own.map(endOf))).filter(isObjection);
+    const values = [fact, ...times].map(endOf);
+    const few = yield* bench.compare(values);
+    if (seen.includes(fact) && keepsMargin(few)) continue;
+    const objections = (few.isClearMiss ? few.reasons : yield* bench.reasons(values)).filter(isObjection);
     const ends = [fact.watch.unfavourable, fact.watch.ordinary] as const;
     if (objections.length === 0) withstood.push(endOf(fact));
     else asked.set(fact, yield* ask(fact, ends, objections, withValues(bench, times.map(endOf)), question));
@@ -141,7 +139,7 @@ function* checkPass(
 
 const withValues = (bench: Bench, given: readonly FactValue[]): Bench => ({
   ...bench,
-  compare: (values) => bench.compare([...given, ...values]),
+  compare: (values, plan) => bench.compare([...given, ...values], plan),
   reasons: (values) => bench.reasons([...given, ...values]),
 });
 
@@ -182,16 +180,17 @@ function* ask(
   ends: readonly [bad: number, good: number],
   objections: readonly Reason[],
   bench: Bench,
-  { facts, hasFixedRuns }: Question,
+  { facts }: Question,
 ): Procedure<FactQuestion> {
+  const isTight = (strain: number, i: number) =>
+    strain > Math.max(INPUTS.clearPass, bench.strains[i]! > 1 ? 0 : halfway(bench.strains[i]!));
   function* seemsToPass(value: number): Procedure<boolean> {
-    const { strains, added, kept } = yield* bench.compare([[fact, value]]);
-    return added.length === 0 && !kept.some(isFailure) && strains.every((each) => !(each > INPUTS.clearPass));
+    const stopsIfHopeless = { factor: INPUTS.clearMiss, misses: 0 };
+    const { strains, added, kept } = yield* bench.compare([[fact, value]], { stopsIfHopeless });
+    return added.length === 0 && !kept.some(isFailure) && !strains.some(isTight);
   }
   function* passes(value: number): Procedure<boolean> {
-    const reasons = yield* bench.reasons([[fact, value]]);
-    // A fixed number of runs may be too few for any pass.
-    return hasFixedRuns ? !reasons.some(isObjection) : reasons.length === 0;
+    return !(yield* bench.reasons([[fact, value]])).some(isObjection);
   }
   const turn = facts === 'checked' ? undefined : yield* turningPoint(fact.watch, ends, seemsToPass, passes);
   return questionOf(fact, turn, objections, bench.scenario);
@@ -214,6 +213,7 @@ function questionOf(
     low: textOf(Math.min(favourable, unfavourable)),
     high: textOf(Math.max(favourable, unfavourable)),
     ...(turn !== undefined && { passesWith: textOf(turn) }),
+    ...(turn !== undefined && (turn - favourable) * (turn - unfavourable) > 0 && { isBeyondRange: true }),
     expectations: objections.flatMap((each) => (each.kind === 'expectation' ? each.expectation.text : [])),
   };
 }
@@ -239,15 +239,25 @@ function* createBench(question: Question, shown: Trial, decide: Decider): Proced
   const isKnown = (reason: Reason) => known.some(({ kind }) => kind === reason.kind);
   return {
     scenario,
-    *compare(values) {
-      const trial = yield* trialOf(withFactValues(withTimes(scenario, {}), values), question.models, seeds);
+    strains: all,
+    *compare(values, plan) {
+      const trial = yield* trialOf(
+        withFactValues(withTimes(scenario, {}, plan), values),
+        question.models,
+        seeds,
+      );
       const others = othersOf(trial);
+      const reasons = reasonsOf(trial, question);
+      const isFar = (each: Reason) =>
+        each.kind === 'expectation' && isFailure(each) && strainOf(each.expectation) > INPUTS.clearMiss;
       return {
         strains: strainsOf(trial).map(
           (each, i) => each + (all[i]! - before[i]!) * Math.min(1, each / before[i]! || 1),
         ),
         added: others.filter((each) => !isKnown(each)),
         kept: others.filter(isKnown),
+        reasons,
+        isClearMiss: before.every((each) => each <= 1) && reasons.some(isFar),
       };
     },
     *reasons(values) {
