@@ -63,7 +63,6 @@ interface Server extends Caching {
 
 export const cache: Model<Server> = {
   name: 'caching/cache',
-  aliases: ['redis'],
   kind: 'cache',
   about: 'A sharded and replicated cache server, used read-through or cache-aside. A restart empties a node.',
   ...commonCacheFields,
@@ -71,6 +70,8 @@ export const cache: Model<Server> = {
     'snapshots on disk; membership changes (the keys of a failed node are served only by their replicas); value sizes ' +
     'that differ by key; bounded loads (the partitioner "bounded" behaves like "ring" in this model)',
   params,
+  // Redis runs one command at a time.
+  like: { 'redis@7.0': { threads: 1 }, 'memcached@1.6': { threads: 4 } },
   traits: [
     ...commonCacheFields.traits!,
     broadcasts({ retains: false, perSubscriber: ({ service }) => service() }),

@@ -136,7 +136,6 @@ function resources(p: Params) {
 
 const store: Model<Database> = {
   name: 'database',
-  aliases: ['postgres'],
   kind: 'store',
   about:
     'A database (DB) such as PostgreSQL: a primary with read replicas and failover, query times, transactions, and an outbox and inbox for messages.',
@@ -150,6 +149,7 @@ const store: Model<Database> = {
   operations: OPERATIONS,
   countMax: 100,
   params,
+  like: { 'postgres@18': { maxConnections: 100 } },
   primary: 'default',
   follows: ['upstream'],
   callees: ['named'],

@@ -28,7 +28,7 @@ import { mirrorHandlers } from './queue/mirrors.js';
 import { held, onResend, onTick, proceed, start } from './queue/node.js';
 import { appliesWhen, checkParams, params } from './queue/params.js';
 import { checkPeers, onStatus, peerCrashed } from './queue/peers.js';
-import { PROGRAMS } from './queue/programs.js';
+import { PROGRAMS, presetOf } from './queue/programs.js';
 import { propose } from './queue/propose.js';
 import { onRequest } from './queue/requests.js';
 import { announce, reviewChannels } from './queue/role.js';
@@ -40,9 +40,9 @@ export const queue: Model<Broker> = {
   name: 'messaging/queue',
   kind: 'queue',
   about:
-    'A topic (pubsub) or job queue of a message broker (MQ). It has acknowledgements, redelivery, dead letters and replication, and can behave like RabbitMQ, NATS JetStream or BullMQ.',
+    'A topic (pubsub) or job queue of a message broker (MQ). It has acknowledgements, redelivery, dead letters and replication, and can behave like RabbitMQ, Amazon SQS, NATS JetStream or BullMQ.',
   source:
-    'measurements and manuals of RabbitMQ 3.10.8, NATS 2.9.10 and BullMQ 6.7; the manual of Amazon SQS for visibility timeouts and FIFO groups',
+    'measurements and manuals of RabbitMQ 3.10.8, NATS 2.9.10 and BullMQ 6.7; the manuals of RabbitMQ 4.4 and Amazon SQS, which were not measured',
   leavesOut:
     'routing by pattern, message sizes, the CPU time of the broker, flow control towards consumers, transactions, ' +
     'consumer priorities, replay of acknowledged messages, clean shutdowns; the guide lists the differences from each real broker',
@@ -51,6 +51,7 @@ export const queue: Model<Broker> = {
   follows: ['consumers', 'subscribers'],
   callees: [],
   like: PROGRAMS,
+  presetOf,
   appliesWhen,
   checkParams: (p, groupsOf, _changesSize, _duration, nodes) => checkParams(p, groupsOf, nodes),
   measures,

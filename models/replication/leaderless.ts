@@ -25,7 +25,7 @@ import { leaderlessDemand } from './leaderless/demand.js';
 import { AVOIDED } from './leaderless/health.js';
 import { armHandoff, onHanded, onHandoff } from './leaderless/hints.js';
 import { monitor } from './leaderless/monitor.js';
-import { params } from './leaderless/params.js';
+import { DEFAULTS_LIKE, params } from './leaderless/params.js';
 import { quorums } from './leaderless/quorums.js';
 import { onKeep, onLook, onReplayed, onServed, onSynced, onWork } from './leaderless/replica.js';
 import { onSpeculate, onTimeoutExpired } from './leaderless/silence.js';
@@ -62,6 +62,7 @@ const withoutEngine = withCapacityParams<Leaderless>({
   },
   countMax: 1000,
   params,
+  like: DEFAULTS_LIKE,
   callees: [],
   measures,
   rules: RULES,
@@ -74,7 +75,7 @@ const withoutEngine = withCapacityParams<Leaderless>({
     nodeTimeout: { sendTo: ['quorum'] },
   },
   checkParams: (
-    { replicas, r, w, replicaTimeout, timeout, sloppy, hintedHandoff },
+    { like, replicas, r, w, replicaTimeout, timeout, sloppy, hintedHandoff },
     _groupsOf,
     _changesSize,
     _duration,
@@ -88,6 +89,8 @@ const withoutEngine = withCapacityParams<Leaderless>({
     replicaTimeout >= timeout && {
       param: 'replicaTimeout',
       problem: 'a duration shorter than the parameter timeout',
+      // The preset must not forbid a short timeout.
+      ...(like !== 'none' && timeout > 1 && { fitted: Math.floor(timeout / 2) }),
     },
     sloppy &&
       !hintedHandoff && {

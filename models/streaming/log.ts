@@ -23,7 +23,7 @@ import { onFetch, onMetadata, resumeFetch } from './log/fetch.js';
 import { onDiverged, onRecords, onStore } from './log/follower.js';
 import { onFollow } from './log/leader.js';
 import { monitor } from './log/monitor.js';
-import { COMMANDS, checkParams, DEFAULT_TOPIC, type Params, params } from './log/params.js';
+import { COMMANDS, checkParams, DEFAULT_TOPIC, DEFAULTS_LIKE, type Params, params } from './log/params.js';
 import { closeBatch, onAppend, onPublish } from './log/produce.js';
 import { forgetPublishes, RETRY_WINDOW } from './log/retention.js';
 import { FENCED, learnRoles, onFlushed, onRebalance, onTick, start } from './log/roles.js';
@@ -55,6 +55,7 @@ export const log: Model<Log> = {
     'the transaction coordinator never fails, and takes no time to store its state',
   countMax: 100,
   params,
+  like: DEFAULTS_LIKE,
   checkParams,
   callees: [],
   measures: {

@@ -87,9 +87,26 @@ function read(given: Expression, spec: Setting, place: Place): Read<unknown> {
   }
 }
 
-/** Adds the version to a name, as in `nginx@1.22` for `nginx`. Other names are returned unchanged. */
-export const withVersion = (word: string, options: readonly string[]): string =>
-  options.find((option) => option.split('@')[0] === word) ?? word;
+/**
+ * Completes a name to the newest version that matches it: `rabbitmq@4.4` for `rabbitmq` or `rabbitmq@4`. Other names are
+ * returned unchanged.
+ */
+export function withVersion(word: string, options: readonly string[]): string {
+  const prefix = word.includes('@') ? `${word}.` : `${word}@`;
+  if (options.includes(word)) return word;
+  return (
+    options
+      .filter((option) => option.startsWith(prefix))
+      .toSorted(byVersion)
+      .at(-1) ?? word
+  );
+}
+
+/** Compares number by number, so that 1.9 comes before 1.22. */
+function byVersion(a: string, b: string): number {
+  const [x = [], y = []] = [a, b].map((name) => name.split('@')[1]!.split(/\D+/).map(Number));
+  return x.map((part, i) => part - (y[i] ?? 0)).find((step) => step !== 0) ?? x.length - y.length;
+}
 
 /**
  * The `expected` text of an error message, such as `a whole number from 1 to 10, or unlimited`.

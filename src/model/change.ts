@@ -36,6 +36,8 @@ export interface ChangeOptions {
   readonly shedsLoad?: true;
   /** The change is tried only if the parameter has one of these values. The empty string stands for no value. */
   readonly from?: readonly Scalar[];
+  /** The change is not tried if another parameter of the group has one of these values. */
+  readonly unless?: Readonly<Record<string, readonly Scalar[]>>;
   /** For a structured parameter, the path of the value within it, such as `disk.iops`. */
   readonly within?: string;
   /** The value to scale if the parameter has no number above 0, because it is absent, `none` or `unlimited`. */

@@ -264,7 +264,7 @@ export type ParamsCheck<P extends ParamsSpec> = (
 export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']> {
   /** `family/name`, as in scenario files. They may omit the family if no other model has the same name. */
   readonly name: string;
-  /** Further names that scenario files may use, such as the product that most users mean by this model. */
+  /** Further names that scenario files may use. They change no default, unlike the `products` of a family. */
   readonly aliases?: readonly string[];
   /** A one-sentence description of the modelled system. */
   readonly about: string;
@@ -286,6 +286,11 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly params: P;
   /** Presets that imitate real programs. The parameter `like` selects one, and its values replace the defaults. */
   readonly like?: Readonly<Record<string, Readonly<Record<string, string | number | boolean>>>>;
+  /**
+   * Selects the preset for a `like` that can mean several. `nodes` is the size of the group, and `stated` returns a
+   * parameter as the file has it. By default, a name without a version means the newest one.
+   */
+  readonly presetOf?: (like: string, nodes: number, stated: (param: string) => unknown) => string;
   /**
    * The conditions under which each parameter has an effect, as in `{ beta: { stampede: ['xfetch'] } }`. Setting a
    * parameter that has no effect is an error.

@@ -20,6 +20,7 @@ import { NODE } from './keys/node.js';
 import { listOf, MODULE_PATH, ref } from './keys/shared.js';
 import { TOP } from './keys/top.js';
 import { acceptedNamesOf } from './model-names.js';
+import { productNamesOf } from './products.js';
 import type { Family } from './scenario.js';
 import { mappingSchema, schemaOf } from './setting-schema.js';
 
@@ -63,7 +64,7 @@ export function fileJsonSchema(
     if: { required: ['stacks'] },
     else: { properties: COMPLETE_GROUPS },
     $defs: {
-      nodeGroup: nodeGroup(models, keywords),
+      nodeGroup: nodeGroup(models, families, keywords),
       // A script, a schedule or sessions replace the arrivals.
       clientGroup: { ...mapping(CLIENT), required: ['target'] },
       policy: {
@@ -103,17 +104,24 @@ const expressionSchemas = (others: OwnKeywords): Schema =>
   );
 
 /** Builds the schema of a node group, whose valid parameters depend on its model. */
-function nodeGroup(models: readonly AnyModel[], keywords: OwnKeywords): Schema {
+function nodeGroup(models: readonly AnyModel[], families: readonly Family[], keywords: OwnKeywords): Schema {
   const byName = new Map(models.map((one) => [one.name, one]));
+  const namesOf = (one: AnyModel) => [...acceptedNamesOf(one, byName), ...productNamesOf(one, families)];
   const names = models.flatMap((one) =>
-    acceptedNamesOf(one, byName).map((name) => ({ const: name, description: one.about })),
+    namesOf(one).map((name) => ({ const: name, description: one.about })),
   );
-  const model = withSchema(NODE.model, { anyOf: [...names, { type: 'string', pattern: MODULE_PATH }] });
+  const model = withSchema(NODE.model, {
+    anyOf: [
+      ...names,
+      { type: 'string', pattern: MODULE_PATH },
+      { type: 'string', pattern: '^[\\w-]+@[\\d.]+$' },
+    ],
+  });
   return {
     ...mappingSchema({ ...NODE, model }, keywords),
     not: { required: ['model', 'code'] },
     allOf: models.map((one) => ({
-      if: { properties: { model: { enum: acceptedNamesOf(one, byName) } }, required: ['model'] },
+      if: { properties: { model: { enum: namesOf(one) } }, required: ['model'] },
       // biome-ignore lint/suspicious/noThenProperty: `then` is a JSON Schema keyword
       then: { properties: { params: ref(paramsName(one)) } },
     })),

@@ -1,11 +1,11 @@
 /**
- * Replaces short names of models, American spellings and aliases of metrics by the names that are declared.
+ * Replaces products, short names of models, American spellings and aliases of metrics by the names that are declared.
  *
  * Settings and sweep values are put into the document first, so they may use these names too.
  */
 
 import { childOf, type Entry, entriesIn, mapValues, type Node } from '../language/document.js';
-import { join, type PathProblem, quoted } from '../language/section.js';
+import { isNull, join, type PathProblem, quoted } from '../language/section.js';
 import { spellingsOf } from '../language/spelling.js';
 import type { AnyModel } from '../model/model.js';
 import type { ParamsSpec } from '../model/params.js';
@@ -13,7 +13,14 @@ import { EXPECTATIONS } from './expectations/index.js';
 import { METRICS } from './expectations/metrics.js';
 import { fullModelName } from './model-names.js';
 import { copiesIn } from './places/stacks.js';
+import { productNamed } from './products.js';
+import type { Family } from './scenario.js';
 import { textIn } from './settings.js';
+
+interface Known {
+  readonly models: ReadonlyMap<string, AnyModel>;
+  readonly families: readonly Family[];
+}
 
 const METRIC_NAMES = new Map([
   ...spellingsOf(EXPECTATIONS.map(({ name }) => name)).map(({ from, to }) => [from, to] as const),
@@ -23,11 +30,12 @@ const METRIC_NAMES = new Map([
 /** The document with declared names, and a problem for each parameter that the file sets in both spellings. */
 export function withDeclaredNames(
   written: Node,
-  models: ReadonlyMap<string, AnyModel>,
+  known: Known,
 ): { readonly root: Node; readonly problems: readonly PathProblem[] } {
   const problems: PathProblem[] = [];
-  const named = changeGroups(written, 'model', (model) =>
-    model.kind === 'scalar' ? changeTexts(model, (name) => fullModelName(name, models)) : model,
+  const { models } = known;
+  const named = mapValues(written, (section, key) =>
+    key === 'nodes' ? mapValues(section, (group) => withDeclaredModel(group, known)) : section,
   );
   const modelOf = (group: string) => models.get(textIn(named, `nodes.${group}.model`) ?? '');
   const spelled = changeGroups(named, 'params', (params, group) => {
@@ -45,6 +53,39 @@ export function withDeclaredNames(
     key === 'expect' || key === 'observe' ? changeTexts(value, expectation) : value,
   );
   return { root, problems };
+}
+
+/** The full name of the model that `model:` means. An unknown or ambiguous name is returned unchanged. */
+export const declaredModel = (name: string, { families, models }: Known): string =>
+  productNamed(name, families, models)?.model ?? fullModelName(name, models);
+
+/** The group with the full name of its model. A product also sets `like`, unless the group states it. */
+function withDeclaredModel(group: Node, known: Known): Node {
+  const model = childOf(group, 'model');
+  if (model?.kind !== 'scalar') return group;
+  const named = mapValues(group, (value) =>
+    value === model ? changeTexts(model, (name) => declaredModel(name, known)) : value,
+  );
+  const like = productNamed(model.text, known.families, known.models)?.like;
+  if (like === undefined) return named;
+  const withParams = withDefault(named, 'params', { kind: 'map', entries: [], offset: model.offset });
+  return mapValues(withParams, (value, key) =>
+    key === 'params'
+      ? withDefault(
+          value,
+          'like',
+          changeTexts(model, () => like),
+        )
+      : value,
+  );
+}
+
+/** Gives a mapping a value for a key that has none. */
+function withDefault(node: Node, key: string, value: Node): Node {
+  const stated = childOf(node, key);
+  if (node.kind !== 'map' || (stated !== undefined && !isNull(stated))) return node;
+  const others = node.entries.filter((entry) => entry.key !== key);
+  return { ...node, entries: [...others, { key, keyOffset: value.offset, value }] };
 }
 
 /** Replaces the name in front of a parenthesis or a comparison, in an expectation or in a condition of a model. */

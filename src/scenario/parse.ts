@@ -25,9 +25,8 @@ import type { WarmUp } from './expression/warm-up.js';
 import { keywordsOf } from './family.js';
 import { readKeyClasses } from './key-classes.js';
 import { TOP } from './keys/top.js';
-import { fullModelName } from './model-names.js';
 import { withRoles } from './node-group.js';
-import { declaredPath, withDeclaredNames } from './other-names.js';
+import { declaredModel, declaredPath, withDeclaredNames } from './other-names.js';
 import { readRegions } from './places/regions.js';
 import { expandStacks, withHintsAboutCopies } from './places/stacks.js';
 import { readClients } from './read/clients.js';
@@ -116,7 +115,7 @@ export function parseScenario(
   }
   const { root, problems, placed, replaced } = applySettings(document.root, settings, text.length);
   if (problems.length > 0) return { ok: false, problems: located(text, placed, file, problems) };
-  const current = withDeclaredNames(root, options.models);
+  const current = withDeclaredNames(root, options);
   const found = [...current.problems];
   const ignored: Ignored[] = replaced.map(({ setting, by }) => ({
     path: setting.path,
@@ -173,9 +172,9 @@ export function parseVariant(
     : variant;
 }
 
-const declaredPathIn = (root: Node, path: string, { models }: ParseOptions): string =>
+const declaredPathIn = (root: Node, path: string, options: ParseOptions): string =>
   declaredPath(path, (group) =>
-    models.get(fullModelName(textIn(root, `nodes.${group}.model`) ?? '', models)),
+    options.models.get(declaredModel(textIn(root, `nodes.${group}.model`) ?? '', options)),
   );
 
 /** Reads `sweep`; each value is checked by parsing the file with it. */
@@ -225,7 +224,7 @@ function readWith(
 }
 
 function readChanged(context: ScenarioContext, root: Node, options: ParseOptions) {
-  const current = withDeclaredNames(root, options.models);
+  const current = withDeclaredNames(root, options);
   const problems = [...current.problems];
   const own = { ...context, ...createParseContext(context, problems), ignored: [] };
   const scenario = readScenario(own, expandStacks(own, current.root, options.models), options);

@@ -217,8 +217,9 @@ export function nodeTree(
   const spec: Readonly<Record<string, ParamSpec>> = model?.params ?? {};
   const used = model?.appliesWhen ? paramsInEffect(model, group.params) : group.params;
   const callees = calleesOf({ ...group, params: used }, model);
+  const preset = model?.like?.[String(group.params.like)] ?? {};
   const params = Object.entries(used)
-    .filter(([name, setting]) => !isOffByDefault(setting, spec[name]) || 'like' in spec)
+    .filter(([name, setting]) => !isOffByDefault(setting, spec[name]) || name in preset)
     .map(([name, setting]) => [name, paramTree(setting, spec[name])] as const);
   // A queue without consumers has to say so.
   const [unconsumed] = groupsCalledBy(group).length === 0 ? consumerParamsOf(model) : [];

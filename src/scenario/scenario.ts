@@ -113,16 +113,24 @@ export interface RunFindings {
   })[];
 }
 
-/** One way to model a real product, as `foretell models redis` prints it. */
+/** One way to model a real product, which `model: redis`, hints and `foretell models redis` all read. */
 export interface Product {
   /** Lower-case names under which users search for the product. */
   readonly names: readonly string[];
   readonly model: string;
+  /**
+   * The preset of the model that holds the product's defaults, without a version. If it is set, `model: NAME` in a scenario
+   * means the model with this `like`. Of several uses of a product, only the main one sets it.
+   */
+  readonly like?: string;
   /** The role of the product that the model represents, as a sentence. */
   readonly about: string;
   /** How the model differs from the product. Omit it only if the snippet uses a measured `like` preset. */
   readonly approximation?: string;
-  /** YAML to paste under `nodes`, without indentation. It includes every group that it refers to. */
+  /**
+   * YAML to paste under `nodes`, without indentation. It includes every group that it refers to. Its values are
+   * examples, and not defaults. A `like` without a version is shown with the newest one.
+   */
   readonly snippet: string;
 }
 

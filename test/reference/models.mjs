@@ -2,6 +2,7 @@
 import { builtinFamilies } from '../../dist/models/index.js';
 import { modelsOf } from '../../dist/src/scenario/family.js';
 import { acceptedNamesOf } from '../../dist/src/scenario/model-names.js';
+import { productNamesOf } from '../../dist/src/scenario/products.js';
 import { comparisonOf, evidenceOf } from './comparisons.mjs';
 import { anchorOf, code, plain, sentence, table } from './markdown.mjs';
 import { keysTable, schema } from './schema.mjs';
@@ -70,5 +71,5 @@ function modelSection(model) {
 
 function shortNamesOf(model) {
   const [, ...short] = acceptedNamesOf(model, modelsOf(builtinFamilies));
-  return short.map((name) => `\`${name}\``).join(', ');
+  return [...short, ...productNamesOf(model, builtinFamilies)].map((name) => `\`${name}\``).join(', ');
 }

@@ -6,10 +6,9 @@ test.each([
   ['cdn', 'caching/http-proxy'],
   ['caching/cdn', 'caching/http-proxy'],
   ['Redis', 'caching/cache'],
-  ['redis@7.0', 'caching/cache'],
-  ['rabbitmq', 'messaging/queue'],
+  ['rabitmq', 'messaging/queue'],
   ['load_balancer', 'traffic/load-balancer'],
-  ['nginx', 'traffic/load-balancer'],
+  ['NGINX', 'traffic/load-balancer'],
   ['worker', 'service'],
   ['consensus/rafft', 'consensus/raft'],
 ])('the hint for %s names %s', (guess, model) => {

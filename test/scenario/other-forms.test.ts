@@ -26,12 +26,6 @@ function scenarioWith(path: string, value: string) {
 
 test.each([
   [MODEL, 'queue', 'messaging/queue'],
-  [MODEL, 'postgres', 'database'],
-  [
-    'nodes.it',
-    '{ model: redis, params: { hitRatio: 90% } }',
-    '{ model: caching/cache, params: { hitRatio: 90% } }',
-  ],
   ['expect', '[ utilization(api) < 50% ]', '[ utilisation(api) < 50% ]'],
   ['expect', '[ errors(app) < 1% ]', '[ error-rate(app) < 1% ]'],
   [ALERTS, '{ down: { when: errors(api) > 1% } }', '{ down: { when: error-rate(api) > 1% } }'],

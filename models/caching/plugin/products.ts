@@ -11,12 +11,12 @@ export const products: readonly Product[] = [
   {
     names: ['redis'],
     model: 'caching/cache',
+    like: 'redis',
     about: 'Redis as a cache, with the measured eviction behaviour of Redis 7.0.',
     snippet: `cache:
   model: caching/cache
   params:
-    like: redis@7.0
-    threads: 1
+    like: redis
     capacity: 100000
     ttl: 5min
     # Set upstream to the backing store. Otherwise callers must fill the cache with the step "call cache.fill".
@@ -25,12 +25,13 @@ export const products: readonly Product[] = [
   {
     names: ['valkey', 'elasticache'],
     model: 'caching/cache',
+    like: 'redis',
     about: 'A Redis-compatible cache.',
     approximation: 'The preset was measured on Redis 7.0, not on this product.',
     snippet: `cache:
   model: caching/cache
   params:
-    like: redis@7.0
+    like: redis
     capacity: 100000
     ttl: 5min
     # Set upstream to the backing store. Otherwise callers must fill the cache with the step "call cache.fill".
@@ -39,12 +40,13 @@ export const products: readonly Product[] = [
   {
     names: ['memcached'],
     model: 'caching/cache',
+    like: 'memcached',
     about: 'A cache with the measured eviction behaviour of memcached 1.6.',
     snippet: `cache:
   model: caching/cache
   count: 2
   params:
-    like: memcached@1.6
+    like: memcached
     capacity: 100000
     ttl: 5min
     # Set upstream to the backing store. Otherwise callers must fill the cache with the step "call cache.fill".
@@ -53,11 +55,12 @@ export const products: readonly Product[] = [
   {
     names: ['varnish'],
     model: 'caching/http-proxy',
+    like: 'varnish',
     about: 'Varnish as a caching HTTP proxy in front of an origin server.',
     snippet: `proxy:
   model: caching/http-proxy
   params:
-    like: varnish@7.1
+    like: varnish
     upstream: origin
 ${ORIGIN}`,
   },
@@ -68,29 +71,31 @@ ${ORIGIN}`,
     snippet: `proxy:
   model: caching/http-proxy
   params:
-    like: nginx@1.22
+    like: nginx
     upstream: origin
 ${ORIGIN}`,
   },
   {
     names: ['squid'],
     model: 'caching/http-proxy',
+    like: 'squid',
     about: 'Squid as a caching HTTP proxy in front of an origin server.',
     snippet: `proxy:
   model: caching/http-proxy
   params:
-    like: squid@5.7
+    like: squid
     upstream: origin
 ${ORIGIN}`,
   },
   {
     names: ['trafficserver'],
     model: 'caching/http-proxy',
+    like: 'trafficserver',
     about: 'Apache Traffic Server as a caching HTTP proxy in front of an origin server.',
     snippet: `proxy:
   model: caching/http-proxy
   params:
-    like: trafficserver@9.2
+    like: trafficserver
     upstream: origin
 ${ORIGIN}`,
   },

@@ -5,8 +5,9 @@ export const products: readonly Product[] = [
   {
     names: ['etcd'],
     model: 'consensus/raft',
+    like: 'etcd',
     about:
-      'A key-value store replicated by Raft, with the measured behaviour of etcd. For graceful stops, learners and the replacement of a member, see docs/how-to/raft-and-etcd.md.',
+      'A key-value store replicated by Raft, with the measured behaviour of etcd 3.5. Later versions were not measured. For graceful stops, learners and the replacement of a member, see docs/how-to/raft-and-etcd.md.',
     approximation:
       'The model has no watches or multi-key transactions. For locks and leases, use coordination/locks.',
     snippet: `db:

@@ -16,6 +16,16 @@ export const products: readonly Product[] = [
     lease: 10s`,
   },
   {
+    names: ['serf'],
+    model: 'coordination/swim',
+    like: 'serf',
+    about: 'Membership and failure detection by gossip.',
+    snippet: `cluster:
+  model: coordination/swim
+  count: 10
+  params: { like: serf }`,
+  },
+  {
     names: ['redlock'],
     model: 'coordination/locks',
     about: 'Locks on a majority of independent Redis nodes. Services use them with the step "with lock".',

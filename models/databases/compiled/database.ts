@@ -30,6 +30,7 @@ const QUERIES = ['service', 'cores', 'maxConnections', 'queueLimit', 'lockOrder'
 const REPLICATION = ['replication', 'acks', 'strictSync', 'applyTime', 'failoverAfter', 'promotable'];
 /** These apply only to transactions, or with values that are refused. */
 const WITHOUT_EFFECT = [
+  'like',
   'backupEvery',
   'restoreTime',
   'noticeAfter',

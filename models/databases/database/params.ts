@@ -31,6 +31,7 @@ import { checkTableRecovery, tableRecoveryParams } from './dropped-table/params.
 import { migration } from './migration/settings.js';
 
 const definitions = {
+  like: shared.like(['none', 'postgres@18'], 'none', 'The defaults are those of PostgreSQL in either case'),
   service: asFact(
     shared.serviceByOperation(
       '1ms',

@@ -24,17 +24,19 @@ export const products: readonly Product[] = [
   {
     names: ['postgres', 'postgresql', 'rds'],
     model: 'database',
+    like: 'postgres',
     about:
       'A primary with two asynchronous replicas. Callers use the replicas with balance: read-replicas. For a connection pooler, run "foretell models pgbouncer".',
     approximation:
       'The model stores keys and values. Measure the query times, because it has no SQL, indexes or vacuum.',
-    snippet,
+    snippet: `${snippet}\n    like: postgres`,
   },
   {
     names: ['pgbouncer'],
     model: 'databases/pooler',
+    like: 'pgbouncer',
     about: 'PgBouncer in transaction mode. Callers send their queries to the pooler instead of the database.',
-    snippet: pooled('like: pgbouncer@1.18, upstream: db, poolSize: 20, maxConnections: 1000'),
+    snippet: pooled('like: pgbouncer, upstream: db, poolSize: 20, maxConnections: 1000'),
   },
   {
     names: ['rds-proxy'],
@@ -56,7 +58,7 @@ export const products: readonly Product[] = [
     model: 'service',
     about:
       'A service that queries a database through HikariCP. "foretell models hikari" describes that preset.',
-    snippet: calling('hikari@6'),
+    snippet: calling('hikari@7'),
   },
   {
     names: ['golang', 'database/sql'],

@@ -17,9 +17,11 @@ import { IF_STATED, noChanges, shared } from '../params.js';
 
 const NAMES = POLICIES.filter(({ needs }) => needs !== 'future').map(({ name }) => name);
 
+const PROGRAMS = ['redis@7.0', 'memcached@1.6'] as const;
+
 const definitions = {
   like: shared.like(
-    ['none', 'redis@7.0', 'memcached@1.6'],
+    ['none', ...PROGRAMS],
     'none',
     'The program determines how entries are evicted and how they expire',
   ),
@@ -50,7 +52,7 @@ const definitions = {
 
 /** A model spreads all or some of these parameters into its `params`. */
 export const cacheParams = withChanges(definitions, {
-  eviction: change.to('w-tinylfu', 'latency'),
+  eviction: change.to('w-tinylfu', 'latency', { unless: { like: PROGRAMS } }),
   capacity: change.more(['latency', 'overload'], { start: 1000 }),
   memory: change.more(['latency', 'overload']),
   ttl: [change.more(['latency', 'overload'], { givesUp: 'freshness' }), change.less('safety')],
@@ -85,15 +87,13 @@ export type CacheSettings = Partial<ParamsOf<typeof cacheParams>>;
 
 const prefixOf = (like = 'none') => (like === 'none' ? '' : `${like.split('@')[0]}-`);
 
-/** With `like: redis@7.0`, the policy `lfu` means `redis-lfu`. */
-export const policyOf = ({ like, eviction = 'lru' }: CacheSettings) =>
-  (eviction.startsWith(prefixOf(like)) ? eviction : prefixOf(like) + eviction) as PolicyName;
+/** With `like: redis@7.0`, the policy `lfu` means `redis-lfu`. A policy that the program lacks applies as it is stated. */
+export const policyOf = ({ like, eviction = 'lru' }: CacheSettings): PolicyName =>
+  NAMES.find((name) => name === prefixOf(like) + eviction) ?? eviction;
 
 /** Validates the cache parameters. A model calls this from its `checkParams`. */
-export function checkCacheParams(
-  settings: CacheSettings,
-): { param: 'eviction' | 'memory'; problem: string }[] {
-  const { like, memory = 0 } = settings;
+export function checkCacheParams(settings: CacheSettings): { param: 'memory'; problem: string }[] {
+  const { memory = 0 } = settings;
   if (policyOf(settings).startsWith('redis') && memory > 0 && memory <= REDIS_EMPTY_BYTES)
     return [
       {
@@ -101,7 +101,5 @@ export function checkCacheParams(
         problem: `more than the ${REDIS_EMPTY_BYTES / 1e6}MB that an empty Redis server uses (or remove memory and set capacity)`,
       },
     ];
-  if (NAMES.includes(policyOf(settings))) return [];
-  const known = NAMES.filter((name) => name.startsWith(prefixOf(like)));
-  return [{ param: 'eviction', problem: `an eviction policy of ${like}: ${known.join(', ')}` }];
+  return [];
 }

@@ -8,55 +8,73 @@ const WORKER = `worker:
     threads: 1
     operations: [ wait exponential(50ms) ]`;
 
+const RABBITMQ =
+  'Version 3.10 was measured. The differences of version 4 follow its documentation, and were not measured.';
+
 export const products: readonly Product[] = [
   {
     names: ['rabbitmq'],
     model: 'messaging/queue',
+    like: 'rabbitmq',
     about:
-      'A RabbitMQ classic queue with consumers. For a quorum queue, use like: rabbitmq-quorum and count: 3.',
+      'A RabbitMQ classic queue with consumers. With several nodes, "rabbitmq" without a version means a quorum queue.',
+    approximation: RABBITMQ,
     snippet: `jobs:
   model: messaging/queue
   params:
-    like: rabbitmq@3.10
+    like: rabbitmq
     consumers: worker
     prefetch: 10
 ${WORKER}`,
   },
   {
-    names: ['nats', 'jetstream'],
+    names: ['rabbitmq-quorum'],
     model: 'messaging/queue',
+    like: 'rabbitmq-quorum',
+    about: 'A RabbitMQ quorum queue with consumers.',
+    approximation: RABBITMQ,
+    snippet: `jobs:
+  model: messaging/queue
+  count: 3
+  params: { like: rabbitmq-quorum, consumers: worker, prefetch: 10 }
+${WORKER}`,
+  },
+  {
+    names: ['nats', 'jetstream', 'nats-jetstream'],
+    model: 'messaging/queue',
+    like: 'nats-jetstream',
     about: 'A NATS JetStream work queue with consumers.',
     snippet: `jobs:
   model: messaging/queue
   params:
-    like: nats-jetstream@2.9
+    like: nats-jetstream
     consumers: worker
 ${WORKER}`,
   },
   {
     names: ['bullmq'],
     model: 'messaging/queue',
+    like: 'bullmq',
     about: 'A BullMQ queue with workers.',
     snippet: `jobs:
   model: messaging/queue
   params:
-    like: bullmq@6
+    like: bullmq
     consumers: worker
 ${WORKER}`,
   },
   {
     names: ['sqs'],
     model: 'messaging/queue',
+    like: 'sqs',
     about: 'An Amazon SQS standard queue: a message is delivered again when its visibility timeout expires.',
     approximation:
-      'SQS was not measured, so the parameter "like" has no preset for it. The model does not reproduce the occasional duplicates and reordering of standard queues.',
+      'SQS was not measured, and its defaults follow its documentation. The model does not reproduce the occasional duplicates and reordering of standard queues.',
     snippet: `jobs:
   model: messaging/queue
   params:
+    like: sqs
     consumers: worker
-    visibilityTimeout: 30s
-    onFailure: ignore
-    onDisconnect: wait
 ${WORKER}`,
   },
   {

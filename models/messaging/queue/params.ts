@@ -28,9 +28,18 @@ const fromOne = { min: 1, unlimited: true };
 
 const definitions = {
   like: shared.like(
-    ['none', 'rabbitmq@3.10', 'rabbitmq-quorum@3.10', 'nats-jetstream@2.9', 'bullmq@6'],
+    [
+      'none',
+      'rabbitmq@3.10',
+      'rabbitmq-quorum@3.10',
+      'rabbitmq@4.4',
+      'rabbitmq-quorum@4.4',
+      'sqs',
+      'nats-jetstream@2.9',
+      'bullmq@6',
+    ],
     'none',
-    'The preset rabbitmq models a classic queue',
+    'The preset rabbitmq models a classic queue. Without a version and with several nodes, it means a quorum queue. RabbitMQ 4.4 and SQS follow their documentation, and were not measured',
   ),
 
   consumers: nodes('The node groups that consume the queue. Each message is delivered to one of their nodes'),
@@ -382,9 +391,14 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       'the value requeue, because with these timeout settings the messages of a disconnected consumer would never be redelivered',
     ),
     rule(
-      p.like === 'rabbitmq@3.10' && p.replication === 'raft',
+      p.like.startsWith('rabbitmq@') && p.replication === 'raft',
       'like',
-      'rabbitmq-quorum@3.10, because RabbitMQ classic queues do not support replication: raft',
+      `${p.like.replace('@', '-quorum@')}, because RabbitMQ classic queues do not support replication: raft`,
+    ),
+    rule(
+      p.like === 'rabbitmq@4.4' && p.replication === 'mirrors' && nodes > 1,
+      'like',
+      'rabbitmq-quorum@4.4 or rabbitmq@3.10, because RabbitMQ 4 does not replicate classic queues',
     ),
     rule(
       p.connectTo === 'any' && p.replication !== 'raft',

@@ -13,8 +13,19 @@ export const products: readonly Product[] = [
   {
     names: ['gdnsd'],
     model: 'regions/dns',
+    like: 'gdnsd',
     about: 'An authoritative DNS server with health checks and failover.',
-    snippet: snippetOf('regions/dns', 'like: gdnsd@3.8'),
+    snippet: snippetOf('regions/dns', 'like: gdnsd'),
+  },
+  {
+    names: ['unbound'],
+    model: 'regions/resolver',
+    like: 'unbound',
+    about: 'A caching DNS resolver.',
+    snippet: `resolver:
+  model: regions/resolver
+  params: { like: unbound, upstream: www }
+${snippetOf('regions/dns', 'ttl: 60s')}`,
   },
   {
     names: ['route53', 'traffic-manager'],

@@ -26,12 +26,13 @@ export const products: readonly Product[] = [
   {
     names: ['prometheus'],
     model: 'releases/monitoring',
+    like: 'prometheus',
     about:
       'Prometheus with an alert on the burn rate. Its queries and alerts follow measurements of the real program.',
     snippet: `prom:
   model: releases/monitoring
   params:
-    like: prometheus@2.42
+    like: prometheus
     targets: api
     alerts:
       fast-burn: { when: burn-rate(api) > 14.4, window: [ 1h, 5min ] }
@@ -45,7 +46,7 @@ api:
     model: 'releases/rollout',
     about:
       'The rolling update of a Kubernetes Deployment. Its steps follow measurements of the real controller.',
-    snippet: `${rollout('like: kubernetes@1.34', 'maxSurge: 25%', 'maxUnavailable: 0')}\n${API}`,
+    snippet: `${rollout('like: kubernetes', 'maxSurge: 25%', 'maxUnavailable: 0')}\n${API}`,
   },
   {
     names: ['argo-rollouts', 'argo'],

@@ -14,7 +14,25 @@ import {
 import { FASTER_DETECTION, IF_STATED, noChanges, shared } from '../../kit/params.js';
 import { applyTime } from '../../kit/replay.js';
 
+export const DEFAULTS_LIKE = {
+  'cassandra@5': {
+    sendTo: 'quorum',
+    conflicts: 'lww',
+    readRepair: 'blocking',
+    speculativeRetry: '99%',
+    replicaTimeout: '2s',
+    timeout: '5s',
+    handoffEvery: '10s',
+    antiEntropy: 'none',
+  },
+};
+
 const definitions = {
+  like: shared.like(
+    ['none', 'cassandra@5'],
+    'none',
+    'Cassandra follows its documentation, and was not measured',
+  ),
   replicas: shared.replicas(
     3,
     'The replicas are the next N nodes after the key’s position on the ring. With 0, every node stores every key',

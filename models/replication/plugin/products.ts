@@ -18,24 +18,18 @@ export const products: readonly Product[] = [
   {
     names: ['cassandra', 'scylladb'],
     model: 'replication/leaderless',
+    like: 'cassandra',
     about: 'A leaderless store with QUORUM reads and writes, and last-write-wins conflict resolution.',
     approximation:
-      'These settings come from the documentation of Cassandra, and were not compared with a real cluster. The model has no gossip, snitch, lightweight transactions or membership changes. Give its callers balance: round-robin. See docs/how-to/choose-replication.md.',
+      'The defaults come from the documentation of Cassandra, and were not compared with a real cluster. The model has no gossip, snitch, lightweight transactions or membership changes. Give its callers balance: round-robin. See docs/how-to/choose-replication.md.',
     snippet: `db:
   model: replication/leaderless
   count: 5
   params:
+    like: cassandra
     replicas: 3
     r: 2
-    w: 2
-    conflicts: lww
-    readRepair: blocking
-    sendTo: quorum
-    speculativeRetry: 99%
-    replicaTimeout: 2s
-    timeout: 5s
-    handoffEvery: 10s
-    antiEntropy: none`,
+    w: 2`,
   },
   {
     names: ['riak', 'dynamo'],

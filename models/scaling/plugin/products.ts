@@ -18,7 +18,7 @@ export const products: readonly Product[] = [
     snippet: `hpa:
   model: scaling/autoscaler
   params:
-    like: kubernetes@1.34
+    like: kubernetes
     group: api
     min: 2
     max: 20
@@ -47,12 +47,13 @@ ${api('start: 30s')}`,
   {
     names: ['keda'],
     model: 'scaling/autoscaler',
+    like: 'keda',
     about: 'Consumers that scale from zero on their backlog.',
     approximation: 'This product was not measured. The model follows its documentation.',
     snippet: `keda:
   model: scaling/autoscaler
   params:
-    like: keda@2.15
+    like: keda
     group: workers
     max: 20
     metric: backlog(workers)

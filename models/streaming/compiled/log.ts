@@ -28,7 +28,7 @@ const LOSSES = ['lost-writes', 'data-loss'];
 
 export const logLowering: Lowering = {
   model: log,
-  params: () => ({ any: [TOPICS, BATCHES, REPLICATION, ELECTIONS].flat(), only: {} }),
+  params: () => ({ any: ['like', TOPICS, BATCHES, REPLICATION, ELECTIONS].flat(), only: {} }),
   measures: ['batch-size', ...LOSSES],
   keepsCeiling: true,
   lower: (_params, { isDisturbed }) => (isDisturbed ? undefined : undisturbed()),

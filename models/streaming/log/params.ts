@@ -1,4 +1,4 @@
-/** The parameters of `streaming/log`. The defaults are those of Apache Kafka 4.0, unless a description says otherwise. */
+/** The parameters of `streaming/log`. Most defaults are those of Apache Kafka 4, and `like` sets the others. */
 
 import {
   bandwidth,
@@ -34,7 +34,10 @@ export const COMMANDS: readonly string[] = [
   ...TRANSACTION_OPERATIONS,
 ];
 
+export const DEFAULTS_LIKE = { 'kafka@4': { retention: '7d' } };
+
 const definitions = {
+  like: shared.like(['none', 'kafka@4'], 'none', 'Kafka follows its documentation, and was not measured'),
   partitions: count(1, `Number of partitions. The log then has one topic, named ${DEFAULT_TOPIC}`, {
     min: 1,
     max: PARTITIONS_MAX,

@@ -5,6 +5,7 @@ export const products: readonly Product[] = [
   {
     names: ['kafka'],
     model: 'streaming/log',
+    like: 'kafka',
     about: 'A Kafka cluster with one topic. Read it with streaming/consumer or streaming/processor.',
     approximation:
       'The brokers were not measured, so set throughput from your own benchmark. The controller never fails.',
@@ -12,8 +13,8 @@ export const products: readonly Product[] = [
   model: streaming/log
   count: 3
   params:
+    like: kafka
     partitions: 12
-    requiredAcks: all
     minInsyncReplicas: 2`,
   },
   {

@@ -12,24 +12,26 @@ export const products: readonly Product[] = [
   {
     names: ['nginx'],
     model: 'traffic/load-balancer',
+    like: 'nginx',
     about:
-      'nginx as a load balancer. Retries and passive health checks follow measurements of the real program.',
+      'nginx as a load balancer. Retries and passive health checks follow measurements of version 1.22. Later versions were not measured.',
     snippet: `lb:
   model: traffic/load-balancer
   params:
-    like: nginx@1.22
+    like: nginx
     upstream: api
 ${API}`,
   },
   {
     names: ['haproxy'],
     model: 'traffic/load-balancer',
+    like: 'haproxy',
     about:
-      'HAProxy as a load balancer. Queueing, retries and health checks follow measurements of the real program.',
+      'HAProxy as a load balancer. Queueing, retries and health checks follow measurements of version 2.6. Later versions were not measured.',
     snippet: `lb:
   model: traffic/load-balancer
   params:
-    like: haproxy@2.6
+    like: haproxy
     upstream: api
 ${API}`,
   },
@@ -69,7 +71,7 @@ ${API}`,
     snippet: `gateway:
   model: traffic/gateway
   params:
-    like: nginx@1.22
+    like: nginx
     upstream: api
     limit: 100
     burst: 20

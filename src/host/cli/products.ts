@@ -4,13 +4,13 @@ import { type Block, paragraph } from '../../../reports/pages/page.js';
 import { writeTerminal } from '../../../reports/pages/terminal.js';
 import { wrap } from '../../../reports/pages/terminal-text.js';
 import type { ProductUse } from '../../analysis/results/command-results.js';
+import { withVersion } from '../../language/read-value.js';
 import { didYouMean } from '../../language/suggest.js';
+import { modelsOf } from '../../scenario/family.js';
+import { productNamed, productsOf } from '../../scenario/products.js';
 import { UsageError } from './exit.js';
 
-/** All known products. Models that were validated against the real product come before approximations. */
-const PRODUCTS = builtinFamilies
-  .flatMap(({ products }) => products)
-  .toSorted((a, b) => Number('approximation' in a) - Number('approximation' in b));
+const PRODUCTS = productsOf(builtinFamilies);
 export const PRODUCT_NAMES = [...new Set(PRODUCTS.flatMap(({ names }) => names))].toSorted();
 
 /** The ways to model a product; empty if no family lists it. */
@@ -20,10 +20,11 @@ export const usesOf = (name: string): ProductUse[] =>
   );
 
 export function productText(name: string, uses: readonly ProductUse[]): string {
-  const sections = uses.map(({ model, about, approximation, snippet }) => {
+  const sections = uses.map(({ model, about, approximation, snippet }, i) => {
     const paragraphs = [
       about,
       ...(approximation === null ? [] : [`This is an approximation. ${approximation}`]),
+      ...(i === 0 ? shortForm(name.toLowerCase()) : []),
       `Run "foretell models ${model}" for all parameters and limitations.`,
       'Paste this under nodes: and replace the example values with your own.',
     ];
@@ -34,6 +35,18 @@ export function productText(name: string, uses: readonly ProductUse[]): string {
     return `${text}\n${snippet.replace(/^/gm, '  ')}\n`;
   });
   return sections.join('\n');
+}
+
+/** Says what the product means as the name of a model, with its defaults. */
+function shortForm(name: string): readonly string[] {
+  const models = modelsOf(builtinFamilies);
+  const product = productNamed(name, builtinFamilies, models);
+  if (product === undefined) return [];
+  const presets = models.get(product.model)!.like ?? {};
+  const like = withVersion(product.like, Object.keys(presets));
+  const defaults = Object.entries(presets[like] ?? {}).map((entry) => entry.join(': '));
+  const sets = defaults.length === 0 ? '' : ` Its defaults are ${defaults.join(', ')}.`;
+  return [`"model: ${name}" means this model with "like: ${like}".${sets}`];
 }
 
 export const productList = (): Block =>

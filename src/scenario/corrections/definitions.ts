@@ -8,6 +8,7 @@ import { EXPRESSION_KINDS } from '../expression/meanings.js';
 import { keywordsOf } from '../family.js';
 import type { Schema } from '../hints.js';
 import { fileJsonSchema, paramsName } from '../json-schema.js';
+import { productsOf } from '../products.js';
 import type { Family } from '../scenario.js';
 
 export interface Definition {
@@ -93,10 +94,7 @@ export const definitionsOf = cached((families: readonly Family[]): readonly Defi
   const root = fileJsonSchema(families) as Schema;
   const defs = root.$defs!;
   const models = families.flatMap((family) => family.models);
-  // Models that were validated against the real product come before approximations.
-  const products = families
-    .flatMap((family) => family.products)
-    .sort((a, b) => Number('approximation' in a) - Number('approximation' in b));
+  const products = productsOf(families);
   const named = (kind: Definition['kind'], name: string, about: string, examples: string[], model?: string) =>
     ({ kind, name, about, examples, model, path: [] }) satisfies Definition;
   return [

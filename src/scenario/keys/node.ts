@@ -83,7 +83,7 @@ export const NODE = settings({
     expected: 'the name of a model, such as consensus/raft',
     optional: true,
     compiles: true,
-    doc: 'The model that the nodes run: the name of a model, or a file with a custom model, such as ./register.mjs.',
+    doc: 'The model that the nodes run: the name of a model, a product such as kafka or rabbitmq@3.10, or a file with a custom model, such as ./register.mjs. A product means its model with that `like`.',
   },
   code: {
     kind: 'text',

@@ -83,8 +83,8 @@ export function readParams(
     );
     isValid = false;
   }
-  const like = given.get('like')?.value;
-  const defaults = like && model.like?.[withVersion(String(plain(like)), Object.keys(model.like))];
+  const like = presetOf(model, given, groups.get(own)?.count ?? 1);
+  const defaults = like === undefined ? undefined : model.like?.[like];
   const settings: Record<string, ParamSetting> = {};
   for (const [name, param] of Object.entries(spec)) {
     const value = given.get(name)?.value;
@@ -104,6 +104,7 @@ export function readParams(
     else settings[name] = setting;
   }
   if (!isValid) return undefined;
+  if (like !== undefined && defaults !== undefined) settings.like = like;
   const named = (param: string) =>
     groupsNamedBy(settings[param]).map((name) => groups.get(name)?.params?.() ?? {});
   const isStated = (name: string) => given.has(name) && !isNull(given.get(name)!.value);
@@ -122,6 +123,14 @@ interface Written {
   readonly given: ReadonlyMap<string, { readonly value: Node }>;
   readonly path: string;
   readonly at: number;
+}
+
+/** The name and version of the preset that `like` selects. */
+function presetOf(model: AnyModel, given: Written['given'], nodes: number): string | undefined {
+  const stated = (param: string): Json => (given.has(param) ? plain(given.get(param)!.value) : null);
+  const like = stated('like');
+  if (typeof like !== 'string') return undefined;
+  return withVersion(model.presetOf?.(like, nodes, stated) ?? like, Object.keys(model.like ?? {}));
 }
 
 /** Checks the parameters against each other, and adapts defaults. Returns `undefined` after an error. */

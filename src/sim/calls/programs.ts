@@ -2,13 +2,14 @@
 import { fail, ok } from '../../language/expression.js';
 import type { Keyword } from '../../language/keyword.js';
 import type { Read } from '../../language/problem.js';
+import { withVersion } from '../../language/read-value.js';
 import { nearest, oneOf } from '../../language/suggest.js';
 import type { Policy } from '../../model/policy.js';
 import { behaviourFor } from './connection.js';
 import { awsSdkJs, awsSdkJsBefore } from './programs/aws-sdk-js.js';
 import { axiosRetry } from './programs/axios-retry.js';
 import { cockatiel } from './programs/cockatiel.js';
-import { goSql, hikari4, hikari6, nodePostgres } from './programs/database-pools.js';
+import { goSql, hikari4, hikari6, hikari7, nodePostgres } from './programs/database-pools.js';
 import { got } from './programs/got.js';
 import { grpcJs } from './programs/grpc-js.js';
 import { opossum } from './programs/opossum.js';
@@ -20,7 +21,6 @@ import { undici } from './programs/undici.js';
 
 export type { Program };
 
-/** The newest version of a library comes first. */
 export const PROGRAMS: readonly Program[] = [
   awsSdkJs,
   awsSdkJsBefore,
@@ -30,6 +30,7 @@ export const PROGRAMS: readonly Program[] = [
   goSql,
   got,
   grpcJs,
+  hikari7,
   hikari6,
   hikari4,
   javaHttpClient,
@@ -44,24 +45,26 @@ export const LIKES: readonly Keyword[] = [{ name: 'none', about: 'No library.' }
   ({ name, about }) => ({ name, about, example: name }),
 );
 
+const NAMES = PROGRAMS.map(({ name }) => name);
+
 const libraryOf = (name: string): string => name.split('@')[0]!;
 
 /** Looks up a library by name. `got@16` is also found as `got@16.3.2`, and as `got` if it is the newest version. */
-export const programOf = (like: string | undefined): Program | undefined =>
-  like === undefined || like === 'none'
-    ? undefined
-    : PROGRAMS.find(({ name }) => like === name || like === libraryOf(name) || like.startsWith(`${name}.`));
+export function programOf(like: string | undefined): Program | undefined {
+  if (like === undefined || like === 'none') return undefined;
+  const full = withVersion(like, NAMES);
+  return PROGRAMS.find(({ name }) => full === name || full.startsWith(`${name}.`));
+}
 
 /** Parses the value of `like` to the program's full name, or `none`. */
 export function readLike(text: string): Read<string> {
   const found = text === 'none' ? text : programOf(text)?.name;
   if (found !== undefined) return ok(found);
-  const names = PROGRAMS.map(({ name }) => name);
-  const library = nearest(libraryOf(text), names.map(libraryOf)) ?? libraryOf(text);
-  const meant = names.filter((name) => name.startsWith(library));
+  const library = nearest(libraryOf(text), NAMES.map(libraryOf)) ?? libraryOf(text);
+  const meant = NAMES.filter((name) => name.startsWith(library));
   return fail(
     { offset: 0 },
-    `a library: ${oneOf(names)}`,
+    `a library: ${oneOf(NAMES)}`,
     text,
     meant.length === 0 ? undefined : `did you mean ${oneOf(meant)}?`,
   );

@@ -36,6 +36,8 @@ export const AS_WRITTEN = 'as written';
 /** Parameters that cannot change a run, by their id, with the reason. */
 export const PRESENTATION_ONLY: Readonly<Record<string, string>> = {
   'service kind': 'It selects the icon and the colour of the group in the system diagram.',
+  'database like': 'The defaults are already those of its only preset.',
+  'streaming/log like': 'Its only preset sets a retention of 7 days, which is longer than any witness.',
   'releases/monitoring like': 'It has one value, which names the program that the model always reproduces.',
   'scaling/node-controller like':
     'It has one value, which names the program that the model always reproduces.',

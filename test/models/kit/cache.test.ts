@@ -1,6 +1,6 @@
 /** The cache that models use: JSON keys, values, and its parameters. */
 import { expect, test } from 'vitest';
-import { type CacheSettings, checkCacheParams, createCache } from '../../../models/kit/cache.js';
+import { type CacheSettings, checkCacheParams, createCache, policyOf } from '../../../models/kit/cache.js';
 import { SECOND } from '../../../src/kernel/time.js';
 
 function setUp(settings: CacheSettings) {
@@ -67,10 +67,8 @@ test.each([
   expect([cache.count(), cache.get('a'), gone]).toEqual([count, undefined, ['a expired']]);
 });
 
-test('a preset accepts only its own eviction policies, and Redis needs memory for its overhead', () => {
-  expect(checkCacheParams({ like: 'redis@7.0', eviction: 'lfu' })).toEqual([]);
-  expect(checkCacheParams({ like: 'memcached@1.6', eviction: 'arc' })[0]!.problem).toContain(
-    'memcached-lru, memcached-old-lru',
-  );
+test('a stated eviction policy wins over a preset, and Redis needs memory for its overhead', () => {
+  expect(policyOf({ like: 'redis@7.0', eviction: 'lfu' })).toBe('redis-lfu');
+  expect(policyOf({ like: 'memcached@1.6', eviction: 'arc' })).toBe('arc');
   expect(checkCacheParams({ like: 'redis@7.0', memory: 1e6 })[0]!.param).toBe('memory');
 });

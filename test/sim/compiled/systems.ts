@@ -340,7 +340,7 @@ export const GATEWAY = {
 };
 
 const QUEUE = {
-  like: ['rabbitmq', 'rabbitmq-quorum', 'nats-jetstream', 'bullmq'],
+  like: ['rabbitmq@3.10', 'rabbitmq-quorum@3.10', 'nats-jetstream', 'bullmq'],
   subscribers: ['leaf', 'db'],
   prefetch: [2, 50],
   ack: ['auto'],

@@ -88,6 +88,9 @@ function ofParams(group: NodeGroup, model: AnyModel, stated: Stated, isContended
     if (unused.includes(name)) return [];
     const changes = spec.changes ?? (declaresChanges ? [] : changesByKind(spec));
     return changes.flatMap((each) => {
+      const excluded = Object.entries(each.unless ?? {});
+      if (excluded.some(([other, values]) => values.some((value) => value === group.params[other])))
+        return [];
       const key = each.within === undefined ? name : `${name}.${each.within}`;
       const site: Site = {
         section: `nodes.${group.name}.params`,

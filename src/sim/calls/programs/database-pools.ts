@@ -44,7 +44,7 @@ export const hikari6: Program = {
     'HikariCP, the JDBC pool, with PostgreSQL. It keeps 10 connections, opens them one after another, and tests one that was idle for 0.5 s. After a failed login it pauses for 10 ms, and then twice as long each time, up to 5 s. A query waits up to 30 s for a connection, and has no timeout.',
   source: hikariSource('6.0.0'),
   leavesOut:
-    'threads that overtake waiting ones, and other values than 10 s for the driver’s connectTimeout. The pool fills at the first query, and not when the application starts. `min` counts all connections, whereas minimumIdle counts the idle ones. If the caller balances over several nodes, as with read-replicas, a refused login fails its queries or moves them to another node. The caller’s CPU time for a login is that of node-postgres',
+    'keepaliveTime, which since 6.2.1 tests each idle connection every 2 min; threads that overtake waiting ones; and other values than 10 s for the driver’s connectTimeout. The pool fills at the first query, and not when the application starts. `min` counts all connections, whereas minimumIdle counts the idle ones. If the caller balances over several nodes, as with read-replicas, a refused login fails its queries or moves them to another node. The caller’s CPU time for a login is that of node-postgres',
   policy: {
     ...COMMON_DEFAULTS,
     limit: { kind: 'pool', size: 10, queueLimit: Infinity, queueTimeout: 30 * SECOND, order: 'fifo' },
@@ -60,6 +60,13 @@ export const hikari6: Program = {
     'loginTimeout of the driver: 2': 'connection: postgres(loginTimeout=2s)',
     'socketTimeout of the driver: 5': 'timeout: 5s',
   },
+};
+
+export const hikari7: Program = {
+  ...hikari6,
+  name: 'hikari@7',
+  about: 'HikariCP 7, which was not measured. It has the sizes, timeouts and pauses of version 6.',
+  source: `its change log up to 7.1; ${hikari6.source}`,
 };
 
 export const hikari4: Program = {

@@ -39,7 +39,7 @@ function cluster(given: Partial<Experiment>, seed?: string) {
 describe('mirrored classic queue', () => {
   const split = (partitionHandling: string, more = {}) =>
     cluster({
-      like: 'rabbitmq',
+      like: 'rabbitmq@3.10',
       params: { partitionHandling, nodeTimeout: '10s' },
       faults: cut(1, 20),
       ...more,
@@ -63,7 +63,7 @@ describe('mirrored classic queue', () => {
   test('a killed primary causes an outage of under a second, and an undetected partition causes one for its whole duration', () => {
     const killed = split('pause-minority', { faults: [{ at: '5s', for: '10s', crash: 'q/1' }] });
     expect([killed.lost, killed.outage < 1]).toEqual([[], true]);
-    const unnoticed = cluster({ like: 'rabbitmq', faults: cut(1, 12) });
+    const unnoticed = cluster({ like: 'rabbitmq@3.10', faults: cut(1, 12) });
     expect([unnoticed.lost, unnoticed.repeated]).toEqual([[], []]);
     expect(unnoticed.outage).toSatisfy(between(12, 13.6));
   });
@@ -71,7 +71,7 @@ describe('mirrored classic queue', () => {
 
 describe('quorum queue', () => {
   const on = (params: object, faults: object[] = cut(1, 20)) =>
-    cluster({ like: 'rabbitmq-quorum', params: { nodeTimeout: '10s', ...params }, faults });
+    cluster({ like: 'rabbitmq-quorum@3.10', params: { nodeTimeout: '10s', ...params }, faults });
   const unflagged = ({ repeated }: ReturnType<typeof on>) =>
     repeated.filter(({ redelivered }) => !redelivered).length;
 
@@ -92,7 +92,7 @@ describe('quorum queue', () => {
     'a snapshot every %d entries adds no duplicates and holds nothing back',
     (snapshotEvery) => {
       const { repeated, lost, held, flagged } = cluster({
-        like: 'rabbitmq-quorum',
+        like: 'rabbitmq-quorum@3.10',
         params: { snapshotEvery },
         faults: cut(1, 20),
         publish: [{ at: 15, count: 1500, every: 0.01, clients: 3, timeout: '500ms' }],

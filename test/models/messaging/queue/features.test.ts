@@ -122,7 +122,7 @@ test.each([
   [{ prefetchByGroup: [1, 2] }, 'one number for each group'],
   [{ onDisconnect: 'wait', visibilityTimeout: 'unlimited' }, 'would never be redelivered'],
   [{ like: 'bullmq', visibilityTimeout: '1s' }, 'less than visibilityTimeout'],
-  [{ like: 'rabbitmq', replication: 'raft' }, 'rabbitmq-quorum@3.10'],
+  [{ like: 'rabbitmq', replication: 'raft' }, 'rabbitmq-quorum@4.4'],
   [{ subscribers: 'x', prefetchByGroup: [] }, 'no group listed twice'],
 ])('%j is refused', (params, problem) => {
   expect(() => experiment({ params, publish: burst(1), consumers: { x: {} } })).toThrow(problem);

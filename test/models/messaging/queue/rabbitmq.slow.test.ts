@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest';
 import { burst, type Experiment, experiment, flowsOf } from './rig.js';
 
-const CLASSIC = 'rabbitmq';
-const QUORUM = 'rabbitmq-quorum';
+const CLASSIC = 'rabbitmq@3.10';
+const QUORUM = 'rabbitmq-quorum@3.10';
 const hold = { does: 'hold' } as const;
 
 describe.each([CLASSIC, QUORUM])('%s', (like) => {
