@@ -71,7 +71,7 @@ test.each([
 
 test.each([
   ['mysql, count: 2', 'database count: 2'],
-  ['kafka, params: { partitions: 3 }', 'streaming/log params: partitions: 3'],
+  ['Kafka, params: { partitions: 3 }', 'streaming/log params: like: kafka@4 partitions: 3'],
   ['cdn, params: { upstream: api }', 'caching/http-proxy params: upstream: api'],
   ['cdn', 'caching/http-proxy params: upstream: api # example value'],
   [
