@@ -5,8 +5,8 @@ import { settingOf } from '../../scenario/defaults/unstated.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { RunSummary } from '../run/summary.js';
 
-/** With a shorter mean queue, work waits for less than 0.01 % of the time. */
-const NEGLIGIBLE_QUEUE = 1e-4;
+/** With a shorter mean queue, work waits for less than 0.1 % of the time. */
+const NEGLIGIBLE_QUEUE = 1e-3;
 
 /** Returns the field `assumed` of a result. Each value appears once, with the first of its effects. */
 export function assumedIn(
