@@ -33,6 +33,7 @@ const definitions = {
     'With none, keys are not sharded, and any node can cache any key',
   ),
   replicas: shared.replicas(1, 'It must not exceed the size of the group'),
+  zoneAware: shared.zoneAware(),
   warmFor: orNone(
     duration(
       'none',
@@ -50,6 +51,7 @@ const definitions = {
 const params = withChanges(definitions, {
   partitioner: change.to('rendezvous', ['latency', 'faults'], { from: ['none', 'modulo'] }),
   replicas: change.more('faults', { givesUp: 'cache capacity' }),
+  zoneAware: change.to(true, 'faults'),
   warmFor: change.more('faults', { start: '30s' }),
   threads: change.limit('threads'),
   service: change.work(),
@@ -77,7 +79,7 @@ export const cache: Model<Server> = {
   ],
   follows: ['upstream'],
   callees: ['named', 'peers'],
-  appliesWhen: { ...appliesWhen, warmFor: { hitRatio: 'none' } },
+  appliesWhen: { zoneAware: { replicas: { above: 1 } }, ...appliesWhen, warmFor: { hitRatio: 'none' } },
   checkParams: (p, groupsOf, _changesSize, _duration, nodes) => [
     ...checkPatterns(p, groupsOf),
     p.partitioner !== 'none' && withinGroup('replicas', p.replicas, nodes, 'the number of nodes'),

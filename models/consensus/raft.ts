@@ -59,8 +59,8 @@ const store: Model<Raft> = {
   countMax: 1000,
   params,
   like: DEFAULTS_LIKE,
-  // Every member of etcd accepts any number of requests.
-  appliesWhen: { maxConnections: { like: ['none'] } } as object,
+  // Every member of etcd accepts any number of requests, and its leader always checks its quorum.
+  appliesWhen: { maxConnections: { like: ['none'] }, checkQuorum: { like: ['none'] } } as object,
   callees: [],
   primary: 'optional',
   measures,

@@ -120,6 +120,11 @@ export const shared = {
       { min: 1, max: 16 },
     ),
   replicas: sharedCount('Number of nodes that store each key', { min: 1 }),
+  zoneAware: () =>
+    flag(
+      true,
+      'Whether the replicas of a key are spread over the zones that the nodes are in, like rack awareness in Kafka and Cassandra',
+    ),
   replication: sharedChoice('How writes are replicated'),
   reads: sharedChoice('How reads are served'),
   conflicts: sharedChoice('How concurrent writes to the same key are resolved'),

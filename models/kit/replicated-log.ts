@@ -191,6 +191,7 @@ function raftContext(host: Host, members: readonly NodeId[]): Ctx {
       heartbeat,
       lease: 2 * heartbeat,
       preVote,
+      checkQuorum: true,
       maxBatch: 64,
       pipeline: 16,
       snapshotEvery: 0,

@@ -47,13 +47,13 @@ export const loadBalancer: Model<LoadBalancer> = {
   about:
     'A load balancer (LB) or ingress with health checks, slow start, queues and retries. It can behave like nginx or HAProxy.',
   source:
-    'measurements and manuals of nginx 1.22.1 and HAProxy 2.6.12; the manual of Envoy for outlier ejection, panic ' +
-    'threshold and priority levels; Mitzenmacher, The Power of Two Choices in Randomized Load Balancing, IEEE TPDS ' +
+    'measurements and manuals of nginx 1.22.1 and HAProxy 2.6.12; the manuals and changelogs of nginx 1.30 and HAProxy 3.5, which were not measured; ' +
+    'the manual of Envoy for outlier ejection, ring size, panic threshold and priority levels; Mitzenmacher, The Power of Two Choices in Randomized Load Balancing, IEEE TPDS ' +
     '12(10), 2001; Mirrokni et al., Consistent Hashing with Bounded Loads, SODA 2018; peak EWMA as in Finagle',
   leavesOut:
     'rate limits (see traffic/gateway), the CPU time that the balancer spends on a request, reloads, ejection by success rate, agent checks; the hash functions of ' +
     'nginx and HAProxy (keys spread and move in the same way, but a given key may map to a different server); cookies that survive ' +
-    'a restart of the balancer or are shared between its nodes; a limit on idle connections to a server. Sessions do not count towards `maxRequests`, or at all if the upstream is a name. The resource `connection slots` omits them if requests wait for a specific server. Sessions that are connected at the start of the run are spread evenly, regardless of `weights`',
+    'a restart of the balancer or are shared between its nodes; a limit on idle connections to a server; the new connection that HAProxy opens for the first request of a client connection. Sessions do not count towards `maxRequests`, or at all if the upstream is a name. The resource `connection slots` omits them if requests wait for a specific server. Sessions that are connected at the start of the run are spread evenly, regardless of `weights`',
   params,
   follows: ['upstream', 'local', 'backup'],
   traits: [

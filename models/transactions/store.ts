@@ -60,6 +60,7 @@ export const store: Model<Store> = {
     conflicts: { isolation: ['snapshot-isolation', 'serializable-snapshot'] },
     electionTimeout: { replicas: { above: 1 } },
     heartbeat: { replicas: { above: 1 } },
+    zoneAware: { replicas: { above: 1 } },
   },
   checkParams: (
     { isolation, conflicts, backoff, heartbeat, waitTimeout, replicas },
@@ -132,8 +133,8 @@ export const store: Model<Store> = {
     committing: coordinating('committing'),
     prepared: first(({ data }) => data.prepared.size > 0),
   },
-  router({ members, params: { replicas } }) {
-    const shards = shardsOf(members, replicas);
+  router(group) {
+    const shards = shardsOf(group, group.params.replicas);
     return routerTo(
       shards,
       shards.map((each) => each[0]!),
@@ -187,7 +188,7 @@ function routerTo(shards: Leader['shards'], leaders: readonly NodeId[]): Router 
  */
 function start(restarts: number, ctx: Ctx): State {
   ctx.persist(restarts + 1);
-  const shards = shardsOf(ctx.members, ctx.params.replicas);
+  const shards = shardsOf(ctx, ctx.params.replicas);
   const shard = shardOfNode(ctx.self, shards);
   const level = levelOf(ctx.params);
   const machine: StateMachine<LogRecord, Data> = {

@@ -103,6 +103,7 @@ const OVERLOADED = ['queueing/priority.yaml'];
 const BEGIN_BADLY = [
   'overload/vulnerable.yaml',
   'consensus/etcd-restart.yaml',
+  'consensus/raft-check-quorum.yaml',
   'consensus/raft-snapshot-loop.yaml',
   'databases/functions-and-pooler.yaml',
   'databases/pooler-restart.yaml',

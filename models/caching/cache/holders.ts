@@ -10,16 +10,17 @@ import {
   member,
   partitionerOf,
 } from '../../kit/partitioners/index.js';
+import { type ZonedGroup, zonesOf } from '../../kit/partitioners/zones.js';
 
 /** Lists the nodes that cache a key, starting with the key's owner. */
 type Holders = (key: Json) => readonly NodeId[];
 
-interface Group {
+interface Group extends ZonedGroup {
   readonly params: {
     readonly partitioner: Parameters<typeof layoutOf>[0] | 'none';
     readonly replicas: number;
+    readonly zoneAware: boolean;
   };
-  readonly members: readonly NodeId[];
   address(node: NodeId): string;
 }
 
@@ -79,9 +80,10 @@ class Shards {
     // Jump hashing ignores the addresses, so it gets one with each key.
     this.prefix = isJump ? group.address(members[0]!) : '';
     this.salt = isJump ? hashOf(this.prefix).low : partitioner === 'rendezvous' ? 0 : undefined;
+    const zones = params.replicas === 1 ? undefined : zonesOf(group);
     this.layout = layoutOf(
       isJump ? 'jump' : partitioner,
-      members.map((id) => member(group.address(id))),
+      members.map((id, at) => member(group.address(id), 1, zones?.[at])),
     );
     this.placer = partitionerOf(this.layout);
     this.placesOf = params.replicas === 1 ? undefined : createReplicas(this.placer, params.replicas);

@@ -51,7 +51,15 @@ const WITHOUT_EFFECT = ['flushAfter', 'eventDelay', 'eventLoss', 'lockRetry', 'l
 export const cacheLowering: Lowering = {
   model: cache,
   params: (count) => ({
-    any: ['threads', 'service', 'cachedOperations', 'setOperations', ...ENTRIES, ...WITHOUT_EFFECT],
+    any: [
+      'threads',
+      'service',
+      'zoneAware',
+      'cachedOperations',
+      'setOperations',
+      ...ENTRIES,
+      ...WITHOUT_EFFECT,
+    ],
     only: {
       upstream: isEmpty,
       versionStore: isEmpty,

@@ -1,9 +1,10 @@
 /** Fetches from the origin, stores the result, and responds to the client and to the waiting reads. */
 import { type Process, type Request, SECOND } from '../../../src/model/index.js';
+import { isNginx } from '../../kit/proxy-versions.js';
 import { drawHit } from '../plain-ratio.js';
 import { copyFor, copyOf, isPersonal, obeyed } from './freshness.js';
 import { lookUp, stopWaiting } from './look-up.js';
-import { NGINX, TRAFFICSERVER, VARNISH } from './programs.js';
+import { TRAFFICSERVER, VARNISH } from './programs.js';
 import { miss, respondTo, respondWithCopy } from './respond.js';
 import { isError, type Response, responseOf, withStatus } from './response.js';
 import { find, replace } from './store.js';
@@ -83,7 +84,7 @@ function store(state: State, fetched: Fetched, ctx: Ctx): void {
   if (like === VARNISH && response.broken && copy === undefined) {
     // Varnish briefly caches the failure, so that the waiting reads receive it too.
     if (flight.waiters.size > 0) put(copyFor(response, SECOND, 5 * SECOND, ctx));
-  } else if (like === NGINX) {
+  } else if (isNginx(like)) {
     if (copy === undefined) return;
     put(copy);
     flight.locks.clear();
@@ -119,7 +120,7 @@ function nextFor(
   ctx: Ctx,
 ): 'shares' | 'may wait' | 'fetches alone' {
   const { like } = ctx.params;
-  if (like === VARNISH || like === NGINX) return 'may wait';
+  if (like === VARNISH || isNginx(like)) return 'may wait';
   const headers = obeyed(state, response, ctx);
   if (like === TRAFFICSERVER || isPersonal(headers)) return 'fetches alone';
   if (like === 'none') {

@@ -1,7 +1,8 @@
 /** Decides whether a response is cacheable, and how long it may be served fresh or stale (RFC 9111 §3, §4.2; RFC 5861). */
 import { type Duration, type Instant, SECOND } from '../../../src/model/index.js';
+import { isNginx } from '../../kit/proxy-versions.js';
 import type { HttpHeaders } from '../http-head.js';
-import { NGINX, SQUID, VARNISH } from './programs.js';
+import { SQUID, VARNISH } from './programs.js';
 import { isNotFound, type Response } from './response.js';
 import type { Copy, Ctx, State } from './types.js';
 
@@ -104,7 +105,7 @@ function staleTimesOf(headers: HttpHeaders, { params }: Ctx) {
       ifError: Math.min(staleIfError, limit),
       ifDown: Math.min(staleIfDown, limit),
     };
-  if (like === NGINX)
+  if (isNginx(like))
     return {
       staleWhileRevalidate: Math.max(staleWhileRevalidate, seconds(whileRevalidate, 0)),
       ifError: staleIfError,

@@ -1,7 +1,8 @@
 /** Decides whether a read is served from the cache, waits for another read's fetch, or starts a fetch. */
 
+import { isNginx } from '../../kit/proxy-versions.js';
 import { livesForTtl } from './freshness.js';
-import { NGINX, VARNISH } from './programs.js';
+import { VARNISH } from './programs.js';
 import { miss, respondWithCopy } from './respond.js';
 import { find } from './store.js';
 import type { Copy, Ctx, Fetch, Flight, Read, State, Waiter } from './types.js';
@@ -27,7 +28,7 @@ export function lookUp(state: State, read: Read, ctx: Ctx, waiter?: Waiter): boo
   // Reads of a URL that is marked as uncacheable do not wait for each other. In nginx, reads wait only for URLs that are
   // not in the cache at all.
   const passes =
-    found !== undefined && (found.response === undefined || (like === NGINX && !found.response.broken));
+    found !== undefined && (found.response === undefined || (isNginx(like) && !found.response.broken));
   const collapses = isLocked && collapse && read.mayWait && !passes;
   const mustWait = collapses && now < flight.lockedAt + lockAge;
   if (mustWait && now < read.arrivedAt + lockTimeout) {

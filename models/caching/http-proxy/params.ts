@@ -14,18 +14,23 @@ import {
 import { cachedOperations, lockTimeout, negativeTtl } from '../../kit/cache/params.js';
 import { cacheParams } from '../../kit/cache.js';
 import { noChanges, shared, upstreamParams } from '../../kit/params.js';
+import { NGINX_1_22, NGINX_1_30 } from '../../kit/proxy-versions.js';
 import { rule } from '../../kit/rule.js';
 import { HEADERS } from '../http-head.js';
 import { hitRatio } from '../plain-ratio.js';
 import { start } from '../start.js';
-import { NGINX, PROGRAMS, SQUID, TRAFFICSERVER, VARNISH } from './programs.js';
+import { PROGRAMS, SQUID, TRAFFICSERVER, VARNISH } from './programs.js';
 
 const unlimited = { unlimited: true };
 const { eviction, capacity, memory, valueSize } = cacheParams;
 const staleTime = (when: string) =>
   orNone(duration('none', `How long an expired response may still be served ${when}`, unlimited), 0);
 const definitions = {
-  like: shared.like(PROGRAMS, 'none', 'With none, the proxy follows RFC 9111 and RFC 5861'),
+  like: shared.like(
+    PROGRAMS,
+    'none',
+    'With none, the proxy follows RFC 9111 and RFC 5861. nginx 1.30 was not measured, and behaves like 1.22',
+  ),
   ...upstreamParams(
     '60s',
     'The upstream group can be an origin server, the next cache tier, or any other model',
@@ -137,6 +142,17 @@ export type Params = ParamsOf<typeof params>;
 
 const PLAIN = { ttl: '0s', uncacheableTtl: '0s' };
 
+const NGINX = {
+  ...PLAIN,
+  collapse: false,
+  lockTimeout: '5s',
+  lockAge: '5s',
+  lockPoll: '500ms',
+  backgroundUpdate: false,
+  invalidate: false,
+  inactive: '10min',
+};
+
 export const DEFAULTS_LIKE = {
   [VARNISH]: {
     ttl: '120s',
@@ -146,16 +162,8 @@ export const DEFAULTS_LIKE = {
     rush: 9,
     invalidate: false,
   },
-  [NGINX]: {
-    ...PLAIN,
-    collapse: false,
-    lockTimeout: '5s',
-    lockAge: '5s',
-    lockPoll: '500ms',
-    backgroundUpdate: false,
-    invalidate: false,
-    inactive: '10min',
-  },
+  [NGINX_1_30]: NGINX,
+  [NGINX_1_22]: NGINX,
   [SQUID]: { ...PLAIN, timeout: '15min', collapse: false },
   [TRAFFICSERVER]: {
     ...PLAIN,

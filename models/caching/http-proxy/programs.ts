@@ -1,12 +1,13 @@
 /** Measured behaviour of real proxies that their configuration cannot change. */
 
+import { NGINX_1_22, NGINX_1_30, NGINX_VERSIONS } from '../../kit/proxy-versions.js';
+
 export const VARNISH = 'varnish@7.1';
-export const NGINX = 'nginx@1.22';
 export const SQUID = 'squid@5.7';
 export const TRAFFICSERVER = 'trafficserver@9.2';
 
 /** The values of `like`. */
-export const PROGRAMS = ['none', VARNISH, NGINX, SQUID, TRAFFICSERVER] as const;
+export const PROGRAMS = ['none', VARNISH, ...NGINX_VERSIONS, SQUID, TRAFFICSERVER] as const;
 
 export interface ProgramDefaults {
   /** The headers that the proxy ignores. */
@@ -37,6 +38,15 @@ const RFC: ProgramDefaults = {
   blockBytes: 1,
 };
 
+const NGINX: ProgramDefaults = {
+  ...RFC,
+  ignores: ['age', 'must-revalidate', 'last-modified'],
+  byDefault: [200, 301, 302],
+  countsFetch: false,
+  expires: 'second ends',
+  blockBytes: 4096,
+};
+
 export const PROGRAM_DEFAULTS: Readonly<Record<(typeof PROGRAMS)[number], ProgramDefaults>> = {
   none: RFC,
   [VARNISH]: {
@@ -46,14 +56,8 @@ export const PROGRAM_DEFAULTS: Readonly<Record<(typeof PROGRAMS)[number], Progra
     countsFetch: false,
     failed: [503, 503],
   },
-  [NGINX]: {
-    ...RFC,
-    ignores: ['age', 'must-revalidate', 'last-modified'],
-    byDefault: [200, 301, 302],
-    countsFetch: false,
-    expires: 'second ends',
-    blockBytes: 4096,
-  },
+  [NGINX_1_30]: NGINX,
+  [NGINX_1_22]: NGINX,
   [SQUID]: {
     ...RFC,
     ignores: ['set-cookie', 'stale-while-revalidate'],

@@ -68,7 +68,7 @@ ${ORIGIN}`,
     snippet: `proxy:
   model: caching/http-proxy
   params:
-    like: nginx@1.22
+    like: nginx@1.30
     upstream: origin
 ${ORIGIN}`,
   },

@@ -6,14 +6,14 @@ export const products: readonly Product[] = [
     names: ['etcd'],
     model: 'consensus/raft',
     about:
-      'A key-value store replicated by Raft, with the measured behaviour of etcd. For graceful stops, learners and the replacement of a member, see docs/how-to/raft-and-etcd.md.',
+      'A key-value store replicated by Raft, with the measured behaviour of etcd 3.5 and the documented defaults of later versions. For graceful stops, learners and the replacement of a member, see docs/how-to/raft-and-etcd.md.',
     approximation:
       'The model has no watches or multi-key transactions. For locks and leases, use coordination/locks.',
     snippet: `db:
   model: consensus/raft
   count: 3
   params:
-    like: etcd@3.5`,
+    like: etcd@3.7`,
   },
   {
     names: ['consul'],

@@ -14,7 +14,7 @@ import { params as raftParams } from '../../kit/raft/params.js';
 import { logParams } from '../../kit/replicated-log.js';
 import { rule } from '../../kit/rule.js';
 
-const ETCD = 'etcd@3.4';
+const ETCD_VERSIONS = ['etcd@3.7', 'etcd@3.6', 'etcd@3.5', 'etcd@3.4'] as const;
 const ZOOKEEPER = 'zookeeper@3.8';
 export const KUBERNETES = 'kubernetes@1.34';
 
@@ -23,9 +23,9 @@ export const JITTER = 1.2;
 
 const definitions = {
   like: shared.like(
-    ['none', ETCD, ZOOKEEPER, KUBERNETES],
+    ['none', ...ETCD_VERSIONS, ZOOKEEPER, KUBERNETES],
     'none',
-    'etcd rounds `lease` up to whole seconds, and to at least 2s. ZooKeeper limits it to the range from 4s to 40s. Kubernetes supports only `if leader`, with the algorithm of client-go',
+    'etcd rounds `lease` up to whole seconds, and to at least 2s. ZooKeeper limits it to the range from 4s to 40s. Kubernetes supports only `if leader`, with the algorithm of client-go. Of etcd, only 3.4 was measured. The later versions add the documented differences',
   ),
   replication: shared.replication(
     ['raft', 'independent'],
@@ -102,18 +102,21 @@ export const params = withChanges(definitions, {
 
 export type Params = ParamsOf<typeof params>;
 
+const ETCD = {
+  electionTimeout: 'uniform(1s, 2s)',
+  heartbeat: '100ms',
+  expiryCheck: '500ms',
+  failoverGrace: '1s',
+  renewTimeout: '7s',
+  onLoss: 'continue',
+};
+
 /** The election timeout of ZooKeeper is fitted to the measured time until it accepts writes again. */
 export const DEFAULTS_LIKE = {
-  [ETCD]: {
-    electionTimeout: 'uniform(1s, 2s)',
-    heartbeat: '100ms',
-    expiryCheck: '500ms',
-    failoverGrace: '1s',
-    renewTimeout: '7s',
-    preVote: false,
-    onLoss: 'continue',
-    defect: 'grants-expired-waiters',
-  },
+  'etcd@3.7': ETCD,
+  'etcd@3.6': ETCD,
+  'etcd@3.5': ETCD,
+  'etcd@3.4': { ...ETCD, preVote: false, defect: 'grants-expired-waiters' },
   [KUBERNETES]: { lease: '15s', releaseOnShutdown: false },
   [ZOOKEEPER]: {
     electionTimeout: 'uniform(500ms, 1400ms)',
@@ -124,7 +127,7 @@ export const DEFAULTS_LIKE = {
 };
 
 const RAFT = { replication: ['raft'] } as const;
-const LOCKS = { like: ['none', ETCD, ZOOKEEPER] } as const;
+const LOCKS = { like: ['none', ...ETCD_VERSIONS, ZOOKEEPER] } as const;
 const SESSIONS = { ...RAFT, ...LOCKS } as const;
 
 export const appliesWhen = {
@@ -148,7 +151,8 @@ export const appliesWhen = {
 
 /** The lease that the service grants when a client asks for `lease`. */
 export function leaseOf({ like, lease }: Pick<Params, 'like' | 'lease'>): Duration {
-  if (like === ETCD) return Math.max(2, Math.ceil(lease / SECOND)) * SECOND;
+  if (ETCD_VERSIONS.some((version) => version === like))
+    return Math.max(2, Math.ceil(lease / SECOND)) * SECOND;
   if (like === ZOOKEEPER) return Math.min(Math.max(lease, 4 * SECOND), 40 * SECOND);
   return lease;
 }

@@ -3,6 +3,7 @@
 export { limitsOf } from './algorithms/bounded.js';
 export { pin } from './algorithms/cells.js';
 export { mergeRange, rangeOf, splitRange } from './algorithms/range.js';
+export { pointsPerWeight } from './algorithms/ring.js';
 export { overlaps, shardCount } from './algorithms/shuffle.js';
 export { ALGORITHMS } from './algorithms.js';
 export { balanceOf, loadsOf, ownersOf } from './balance.js';

@@ -6,6 +6,7 @@
  * its zone already has a replica. Once every zone has one, the skipped members are used in order.
  */
 import type { Key, Partitioner } from './types.js';
+import { spreadOverZones } from './zones.js';
 
 /** Up to `count` distinct members, the owner first. */
 export const replicasOf = (partitioner: Partitioner, key: Key, count: number): readonly number[] =>
@@ -14,22 +15,13 @@ export const replicasOf = (partitioner: Partitioner, key: Key, count: number): r
 /** Returns a function that computes replica sets, for use with many keys. */
 export function createReplicas(partitioner: Partitioner, count: number): (key: Key) => readonly number[] {
   if (count === 1) return (key) => [partitioner.owner(key)];
-  const zones = new Set(partitioner.members.map(({ zone }) => zone)).size;
-  return (key) => choose(partitioner, key, count, zones);
-}
-
-function choose(partitioner: Partitioner, key: Key, count: number, zones: number): readonly number[] {
-  const { members } = partitioner;
-  const used = new Set<string>();
-  const chosen: number[] = [];
-  const passed: number[] = [];
-  for (const candidate of partitioner.order(key)) {
-    const { zone } = members[candidate]!;
-    if (used.size < zones && used.has(zone)) passed.push(candidate);
-    else chosen.push(candidate);
-    used.add(zone);
-    if (used.size === zones) chosen.push(...passed.splice(0));
-    if (chosen.length >= count) break;
-  }
-  return [...chosen, ...passed].slice(0, count);
+  const zones = partitioner.members.map(({ zone }) => zone);
+  const spread = Math.min(count, new Set(zones).size);
+  return (key) => {
+    const chosen = spread > 1 ? spreadOverZones(partitioner.order(key), spread, zones) : [];
+    if (chosen.length === count) return chosen;
+    for (const candidate of partitioner.order(key))
+      if (!chosen.includes(candidate) && chosen.push(candidate) === count) break;
+    return chosen;
+  };
 }

@@ -29,6 +29,8 @@ export interface Settings {
   readonly raw: boolean;
   /** Virtual nodes per unit of weight on a ring. */
   readonly points: number;
+  /** If above 0, it replaces `points`: the members share at least this many points, as in Envoy's ring hash. */
+  readonly ringSize?: number;
   /** Number of probes in multi-probe hashing. */
   readonly probes: number;
   /** The size of Maglev's lookup table, which must be prime. */

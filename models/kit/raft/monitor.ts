@@ -335,7 +335,7 @@ function checkForfeited(tracker: Tracker, seen: Seen, state: State): Found {
 /** Checks that a leader stops sending heartbeats once a quorum has been silent for an election timeout (dissertation §6.2). */
 function checkQuorumHeard(tracker: Tracker, seen: Seen, state: State): Found {
   const { roundBegan, quorumTimeout } = state;
-  if (roundBegan.length < 2) return undefined;
+  if (!state.checkQuorum || roundBegan.length < 2) return undefined;
   tracker.checked['check-quorum'] += 1;
   const silent = roundBegan[roundBegan.length - 1]! - roundBegan[0]!;
   if (silent <= quorumTimeout) return undefined;

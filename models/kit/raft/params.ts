@@ -20,7 +20,15 @@ const ETCD = {
   snapshotEvery: 100_000,
 };
 
-export const DEFAULTS_LIKE = { 'etcd@3.5': ETCD, 'etcd@3.4': { ...ETCD, preVote: false } };
+/** etcd 3.6 lowered the default of `--snapshot-count`. */
+const ETCD_3_6 = { ...ETCD, snapshotEvery: 10_000 };
+
+export const DEFAULTS_LIKE = {
+  'etcd@3.7': ETCD_3_6,
+  'etcd@3.6': ETCD_3_6,
+  'etcd@3.5': ETCD,
+  'etcd@3.4': { ...ETCD, preVote: false },
+};
 
 const LEASE_MS = 150;
 
@@ -32,9 +40,9 @@ const derivedLease = ({ like, heartbeat, electionTimeout }: Readonly<Record<stri
 
 const definitions = {
   like: shared.like(
-    ['none', 'etcd@3.5', 'etcd@3.4'],
+    ['none', 'etcd@3.7', 'etcd@3.6', 'etcd@3.5', 'etcd@3.4'],
     'none',
-    'An etcd member sends and applies nothing while it syncs its disk. Followers serve reads, and forward writes instead of redirecting them. See docs/how-to/raft-and-etcd.md',
+    'An etcd member sends and applies nothing while it syncs its disk. Followers serve reads, and forward writes instead of redirecting them. etcd 3.6 and 3.7 were not measured: they are 3.5 with the documented differences. See docs/how-to/raft-and-etcd.md',
   ),
   electionTimeout: shared.electionTimeout(
     'uniform(150ms, 300ms)',
@@ -52,6 +60,10 @@ const definitions = {
   preVote: flag(
     true,
     'Whether a node checks that it could win before it starts an election (dissertation §9.6). The original paper has no pre-vote',
+  ),
+  checkQuorum: flag(
+    true,
+    'Whether a leader steps down when no majority has responded for an election timeout (dissertation §6.2). Without this check, a leader that reaches only a minority can keep it from voting',
   ),
   reads: shared.reads(
     ['log', 'read-index', 'lease', 'stale'],
@@ -78,6 +90,7 @@ const definitions = {
 export const params = withChanges(definitions, {
   electionTimeout: FAILURE_TIMEOUT_CHANGES,
   preVote: change.to(true, 'faults'),
+  checkQuorum: change.to(true, 'faults'),
   reads: [
     change.to('read-index', 'safety', { from: ['lease', 'stale'] }),
     change.to('read-index', ['latency', 'overload'], { from: ['log'] }),

@@ -30,7 +30,7 @@ export function confirmRounds(state: State): boolean {
 
 /** Dissertation §6.2: a leader without a response from a quorum for an election timeout steps down. */
 export const hasLostQuorum = (state: State, ctx: Ctx): boolean =>
-  ctx.monotonicClock() - state.quorumAt > state.quorumTimeout;
+  state.checkQuorum && ctx.monotonicClock() - state.quorumAt > state.quorumTimeout;
 
 /**
  * Whether the leader's lease is still valid (dissertation §6.4.1). Each follower that acknowledged the last confirmed

@@ -52,6 +52,7 @@ const fresh = (stored: Stored, snapshot: Snapshot, ctx: Ctx): State => ({
   lease: ctx.params.lease,
   electionTimeout: ctx.params.electionTimeout(),
   preVote: ctx.params.preVote,
+  checkQuorum: ctx.params.checkQuorum,
   etcd: ctx.params.like === 'none' ? undefined : freshEtcd(),
   term: stored.term,
   votedFor: stored.votedFor,

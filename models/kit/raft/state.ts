@@ -114,6 +114,8 @@ export interface State extends GroupCommit {
   electionTimeout: Duration;
   /** A copy of `params.preVote`, because the monitor can read only the state. */
   readonly preVote: boolean;
+  /** Likewise a copy of `params.checkQuorum`. */
+  readonly checkQuorum: boolean;
 
   readonly etcd: EtcdState | undefined;
 

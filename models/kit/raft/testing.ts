@@ -27,13 +27,13 @@ export const admin: readonly AdminRequest[] = [
 ];
 
 /** The conditions that are possible with these parameters. */
-export const sometimes = ({ preVote, snapshotEvery, reads }: Settings) =>
+export const sometimes = ({ preVote, checkQuorum, snapshotEvery, reads }: Settings) =>
   [
     'a leader is elected',
     'an election has no winner',
     'a candidate with an older log is refused',
     'a leader finds out that it was replaced',
-    'a leader steps down for lack of a quorum',
+    checkQuorum && 'a leader steps down for lack of a quorum',
     'an entry of an earlier term is not committed by counting',
     'entries of an earlier term are committed by a later leader',
     'conflicting entries are removed from a log',

@@ -1,16 +1,17 @@
 /** Placement of keys and coordinators, messaging between shards, and transaction ids and timestamps. */
 import type { Json, NodeId } from '../../../src/model/index.js';
 import { hashOf } from '../partitioners/index.js';
+import { disjointSets, type ZonedGroup, zonesOf } from '../partitioners/zones.js';
 import type { Ctx, Leader, Sent } from './types.js';
 
-/** The replicas of each shard. Nodes are assigned round-robin. */
-export function shardsOf(members: readonly NodeId[], replicas: number): readonly (readonly NodeId[])[] {
-  const length = Math.max(1, Math.floor(members.length / replicas));
-  return Array.from({ length }, (_, shard) => members.filter((_, i) => i % length === shard));
+/** The replicas of each shard. */
+export function shardsOf(group: ZonedGroup, replicas: number): readonly (readonly NodeId[])[] {
+  const { members } = group;
+  return disjointSets(members, Math.max(1, Math.floor(members.length / replicas)), zonesOf(group));
 }
 
 export const shardOfNode = (node: NodeId, shards: Leader['shards']): number =>
-  (node - shards[0]![0]!) % shards.length;
+  shards.findIndex((replicas) => replicas.includes(node));
 
 /** Whole-number keys are assigned round-robin, and other keys by their hash. */
 export const shardOfKey = (key: Json | undefined, shards: Leader['shards']): number =>

@@ -17,6 +17,7 @@ import {
   remainder,
   replicasOf,
 } from '../../kit/partitioners/index.js';
+import { zoneOf } from '../../kit/partitioners/zones.js';
 import type { Durable, View } from './messages.js';
 import type { Group, Params } from './types.js';
 
@@ -61,8 +62,7 @@ function firstLayout(nodes: readonly NodeId[], group: Group): Layout {
 
 /** A member with the address and the zone of its node. */
 function memberOf(node: NodeId, group: Group): Member {
-  const place = group.controlPlane().placeOf(node);
-  return member(group.address(node), 1, place?.zone ?? place?.region ?? '');
+  return member(group.address(node), 1, zoneOf(node, group));
 }
 
 /** The layout with exactly the nodes of these names. Adds members before removing others. */

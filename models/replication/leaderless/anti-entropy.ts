@@ -29,7 +29,7 @@ function shared(state: State, peer: NodeId, ctx: Ctx): Share {
     .map(([slot, versions]) => [slot, withoutExpired(versions, ctx)] as const)
     .filter(
       ([slot, versions]) =>
-        versions.length > 0 && preference(slot, ctx.members, replicas).owners.includes(peer),
+        versions.length > 0 && preference(slot, ctx.members, replicas, state.zones).owners.includes(peer),
     );
 }
 

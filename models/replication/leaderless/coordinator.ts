@@ -48,7 +48,7 @@ export function beginRead(state: State, slot: Slot, caller: Requester, ctx: Ctx)
 }
 
 function begin(state: State, slot: Slot, caller: Requester, ctx: Ctx): Operation {
-  const { owners, others } = preference(slot, ctx.members, ctx.params.replicas);
+  const { owners, others } = preference(slot, ctx.members, ctx.params.replicas, state.zones);
   const operation: Operation = {
     id: nextNumber(state, 0, ctx),
     request: caller.request,

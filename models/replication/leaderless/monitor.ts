@@ -168,7 +168,7 @@ function measureLag({ members, measure }: MonitoredGroup<Leaderless>) {
   function saw(note: Note, node: NodeId, state: State, now: Instant): void {
     if (note.kind === 'acknowledged') {
       const { slot, version } = note;
-      for (const owner of preference(slot, members, state.replicas).owners) {
+      for (const owner of preference(slot, members, state.replicas, state.zones).owners) {
         const slots = lacking.get(owner)!;
         if (has(states.get(owner), slot, version)) measure('replication-lag', 0);
         else slots.set(slot, [...(slots.get(slot) ?? []), { version, since: now }]);

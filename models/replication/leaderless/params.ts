@@ -17,11 +17,12 @@ import { applyTime } from '../../kit/replay.js';
 const definitions = {
   replicas: shared.replicas(
     3,
-    'The replicas are the next N nodes after the key’s position on the ring. With 0, every node stores every key',
+    'The replicas are the next N nodes after the key’s position on the ring, subject to `zoneAware`. With 0, every node stores every key',
     {
       min: 0,
     },
   ),
+  zoneAware: shared.zoneAware(),
   r: count(2, 'Number of replicas that must respond to a read (R)', { min: 1 }),
   w: count(2, 'Number of replicas that must store a write before it is acknowledged (W)', { min: 1 }),
   sendTo: choice(
@@ -160,6 +161,7 @@ export const params = withChanges(definitions, {
     }),
     change.less('overload', { ifStated: true, givesUp: 'copies of the data' }),
   ],
+  zoneAware: change.to(true, 'faults'),
   replicaTimeout: [change.less(['latency', 'faults'], { reach: '5ms' }), change.more('overload', IF_STATED)],
   speculativeRetry: change.to('99%', ['latency', 'faults'], { from: ['none'] }),
   nodeTimeout: FASTER_DETECTION,

@@ -7,6 +7,7 @@
 import type { Instant, NodeId } from '../../../src/model/index.js';
 import { noteWritten } from '../../kit/engine/store.js';
 import { finishSync, noWrites } from '../../kit/group-commit.js';
+import { zonesOf } from '../../kit/partitioners/zones.js';
 import { preference, replicasOf } from './ring.js';
 import type { Ctx, Filing, Hint, Place, Receipt, Slot, State, Versions } from './types.js';
 import { merge, mergeAll, sameVersions } from './versions.js';
@@ -33,6 +34,7 @@ export function start(durable: unknown, ctx: Ctx): State {
     holdsAll: replicas === ctx.members.length,
     replicas,
     members: ctx.members,
+    zones: zonesOf(ctx),
     time: reserved,
     reserved,
     entries: new Map(),
@@ -72,7 +74,7 @@ export function nextNumber(state: State, seen: number, ctx: Ctx): number {
 export function lookUp(state: State, slot: Slot): Versions {
   const own = state.entries.get(slot) ?? NOTHING;
   if (state.hints.size === 0) return own;
-  const { owners } = preference(slot, state.members, state.replicas);
+  const { owners } = preference(slot, state.members, state.replicas, state.zones);
   const kept = owners.map((owner) => state.hints.get(placeKeyOf({ owner, slot }))?.versions ?? NOTHING);
   return mergeAll(state.rule, [own, ...kept]);
 }

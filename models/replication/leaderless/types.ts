@@ -13,6 +13,7 @@ import {
 } from '../../../src/model/index.js';
 import type { Admitted } from '../../kit/capacity.js';
 import type { GroupCommit, Synced } from '../../kit/group-commit.js';
+import type { Zones } from '../../kit/partitioners/zones.js';
 import { REPLICATION_LAG } from '../../kit/replay.js';
 import type { params } from './params.js';
 import type { Condition } from './testing.js';
@@ -196,6 +197,8 @@ export interface State extends GroupCommit {
   /** Number of replicas of a key. */
   readonly replicas: number;
   readonly members: readonly NodeId[];
+  /** Set if the replicas are spread over zones. */
+  readonly zones: Zones | undefined;
   /** A Lamport clock that numbers operations and versions. */
   time: number;
   /** The highest number that is reserved on disk. After a crash, numbering continues above it. */

@@ -22,7 +22,14 @@ import { log } from '../log.js';
 
 const TOPICS = ['partitions', 'topics', 'partitioner', 'eventAge', 'retention', 'retentionSize'];
 const BATCHES = ['linger', 'batchSize', 'recordSize', 'throughput', 'batchCost', 'idempotence'];
-const REPLICATION = ['replicas', 'requiredAcks', 'minInsyncReplicas', 'flushInterval', 'replicaLagTime'];
+const REPLICATION = [
+  'replicas',
+  'zoneAware',
+  'requiredAcks',
+  'minInsyncReplicas',
+  'flushInterval',
+  'replicaLagTime',
+];
 const ELECTIONS = ['heartbeat', 'nodeTimeout', 'uncleanElection', 'leaderRebalance', 'flaw'];
 const LOSSES = ['lost-writes', 'data-loss'];
 

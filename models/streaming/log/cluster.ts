@@ -1,5 +1,6 @@
 /** The controller of a log. It is not a node, but one object per group and run, which never fails and takes no time. */
 import type { NodeId, RequestSpec } from '../../../src/model/index.js';
+import { spreadOverZones, type ZonedGroup, type Zones, zonesOf } from '../../kit/partitioners/zones.js';
 import { Transactions } from '../coordinator/transactions.js';
 import { partitionOf } from '../partitioner.js';
 import type { PartitionName } from '../protocol.js';
@@ -32,6 +33,7 @@ export class Cluster {
   constructor(
     readonly members: readonly NodeId[],
     readonly params: Params,
+    zones?: Zones,
   ) {
     this.brokers = new Map(
       members.map((node) => [
@@ -41,7 +43,7 @@ export class Cluster {
     );
     for (const topic of topicsOf(params)) {
       const partitions = Array.from({ length: topic.partitions }, (_, i) => {
-        const replicas = replicasOf(this.partitions.size + i, members.length, params.replicas).map(
+        const replicas = replicasOf(this.partitions.size + i, members.length, params.replicas, zones).map(
           (at) => members[at]!,
         );
         return new Partition(`${topic.name}/${i}`, topic.name, replicas, params);
@@ -118,26 +120,22 @@ export class Cluster {
 }
 
 /** The positions of a partition's replicas among `length` brokers, with the leader first. It spreads the leaders evenly, and varies the followers so that several brokers take over from a failed one. */
-export function replicasOf(index: number, length: number, replicas: number): number[] {
+export function replicasOf(index: number, length: number, replicas: number, zones?: Zones): number[] {
   const shift = Math.floor(index / length);
-  return Array.from(
-    { length: Math.min(replicas, length) },
+  const order = Array.from(
+    { length: zones === undefined ? Math.min(replicas, length) : length },
     (_, i) => (index + (i === 0 ? 0 : 1 + ((shift + i - 1) % (length - 1)))) % length,
   );
+  return zones === undefined ? order : spreadOverZones(order, replicas, zones);
 }
 
 /** The array of a group's members is created once per run, so it identifies the group and the run. */
 const clusters = new WeakMap<readonly NodeId[], Cluster>();
 
 /** The controller of the group that a broker belongs to. */
-export function clusterOf({
-  members,
-  params,
-}: {
-  readonly members: readonly NodeId[];
-  readonly params: Params;
-}): Cluster {
-  if (!clusters.has(members)) clusters.set(members, new Cluster(members, params));
+export function clusterOf(group: ZonedGroup & { readonly params: Params }): Cluster {
+  const { members, params } = group;
+  if (!clusters.has(members)) clusters.set(members, new Cluster(members, params, zonesOf(group)));
   return clusters.get(members)!;
 }
 

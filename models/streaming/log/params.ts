@@ -59,6 +59,7 @@ const definitions = {
     3,
     'This is the replication factor. A smaller group lowers the default to its size',
   ),
+  zoneAware: shared.zoneAware(),
   requiredAcks: choice(
     ['0', '1', 'all'],
     'all',
@@ -124,6 +125,7 @@ const definitions = {
 export const params = withChanges(definitions, {
   partitions: change.more('overload'),
   replicas: change.more(['faults', 'safety']),
+  zoneAware: change.to(true, 'faults'),
   requiredAcks: [
     change.to('all', 'safety'),
     change.to('1', 'latency', { from: ['all'], with: { idempotence: false }, givesUp: 'durability' }),

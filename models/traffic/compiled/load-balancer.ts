@@ -39,6 +39,7 @@ const CHOICE = [
   'choices',
   'decay',
   'hashBy',
+  'ringSize',
   'loadBound',
 ];
 const ATTEMPTS = [

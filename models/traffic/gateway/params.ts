@@ -13,12 +13,24 @@ import {
 } from '../../../src/model/index.js';
 import { ALGORITHMS } from '../../kit/limiters.js';
 import { IF_STATED, noChanges, shared, upstreamParams } from '../../kit/params.js';
+import {
+  HAPROXY_2_6,
+  HAPROXY_3_5,
+  HAPROXY_VERSIONS,
+  NGINX_1_22,
+  NGINX_1_30,
+  NGINX_VERSIONS,
+} from '../../kit/proxy-versions.js';
 import { rule } from '../../kit/rule.js';
 import { isWindow } from './rule.js';
 
 const definitions = {
   ...upstreamParams('60s', 'These groups receive the requests that pass the rate limit'),
-  like: shared.like(['none', 'nginx@1.22', 'haproxy@2.6'], 'none'),
+  like: shared.like(
+    ['none', ...NGINX_VERSIONS, ...HAPROXY_VERSIONS],
+    'none',
+    'nginx 1.30 and HAProxy 3.5 were not measured, and behave like 1.22 and 2.6',
+  ),
   algorithm: choice(
     ALGORITHMS,
     'token-bucket',
@@ -100,14 +112,19 @@ export const params = withChanges(definitions, {
   ...noChanges('period'),
 });
 
+const NGINX = { algorithm: 'limit-req', refuseAs: 'error', retryAfterHeader: 'none' };
+const HAPROXY = {
+  algorithm: 'stick-table',
+  countRefused: true,
+  refuseAs: 'permanent',
+  retryAfterHeader: 'none',
+};
+
 export const DEFAULTS_LIKE = {
-  'nginx@1.22': { algorithm: 'limit-req', refuseAs: 'error', retryAfterHeader: 'none' },
-  'haproxy@2.6': {
-    algorithm: 'stick-table',
-    countRefused: true,
-    refuseAs: 'permanent',
-    retryAfterHeader: 'none',
-  },
+  [NGINX_1_30]: NGINX,
+  [NGINX_1_22]: NGINX,
+  [HAPROXY_3_5]: HAPROXY,
+  [HAPROXY_2_6]: HAPROXY,
 };
 
 export type Params = ParamsOf<typeof params>;

@@ -5,7 +5,7 @@
  * steps of the operation, including calls to other services.
  */
 import { CONNECT, type Duration, type Process } from '../../../src/model/index.js';
-import { HAPROXY } from './params.js';
+import { isHaproxy } from '../../kit/proxy-versions.js';
 import { update } from './rotation.js';
 import type { Ctx, Server, State } from './types.js';
 
@@ -45,7 +45,7 @@ export function startChecking(server: Server, delay: Duration, ctx: Ctx): void {
  */
 export function presumeHealthy(server: Server, { params }: Ctx): void {
   server.passing = true;
-  server.streak = params.like === HAPROXY ? params.fall - 1 : 0;
+  server.streak = isHaproxy(params.like) ? params.fall - 1 : 0;
 }
 
 export function* checkWhileListed(state: State, server: Server, ctx: Ctx): Process {

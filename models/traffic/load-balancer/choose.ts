@@ -1,7 +1,9 @@
 /** Chooses the server for a request. Unless the client is bound to a server, it picks a priority level and then a server. */
+
+import { isHaproxy } from '../../kit/proxy-versions.js';
 import { boundServer } from './affinity.js';
 import { isDisabled, notePick } from './nginx-failures.js';
-import { HAPROXY, isHash, type Params } from './params.js';
+import { isHash, type Params } from './params.js';
 import { isFull, restrict } from './slots.js';
 import type { Ctx, Job, Level, Server, State } from './types.js';
 
@@ -21,7 +23,7 @@ export function choose(state: State, job: Job, ctx: Ctx, drawn?: number): Choice
   for (let i = 0; i < levels.length; i++) {
     const level = levels[(first + i) % levels.length]!;
     if (level.usable === 0) continue;
-    if (ctx.params.like === HAPROXY) return likeHaproxy(state, level, job, ctx);
+    if (isHaproxy(ctx.params.like)) return likeHaproxy(state, level, job, ctx);
     const choice = untried(level, job, ctx);
     if (choice !== undefined) return choice;
   }

@@ -5,7 +5,7 @@
  * trial request is the first request sent to the server more than `failTimeout` after the last failure or trial.
  */
 import { SECOND } from '../../../src/model/index.js';
-import { NGINX } from './params.js';
+import { isNginx } from '../../kit/proxy-versions.js';
 import { restrict } from './slots.js';
 import type { Ctx, Server, State } from './types.js';
 
@@ -15,14 +15,14 @@ export const outageOf = ({
   maxFails,
   failTimeout,
 }: Pick<Ctx['params'], 'like' | 'maxFails' | 'failTimeout'>): number =>
-  like === NGINX && maxFails > 0 ? failTimeout + SECOND : 0;
+  isNginx(like) && maxFails > 0 ? failTimeout + SECOND : 0;
 
 const secondOf = (ctx: Ctx): number => Math.floor(ctx.wallClock() / SECOND);
 
 const isTrialDue = ({ checkedAt }: Server, ctx: Ctx): boolean =>
   (secondOf(ctx) - checkedAt) * SECOND > ctx.params.failTimeout;
 
-const hasFailed = ({ fails }: Server, { params }: Ctx): boolean => fails > 0 && params.like === NGINX;
+const hasFailed = ({ fails }: Server, { params }: Ctx): boolean => fails > 0 && isNginx(params.like);
 
 export const isDisabled = (server: Server, ctx: Ctx): boolean =>
   hasFailed(server, ctx) && server.fails >= ctx.params.maxFails && !isTrialDue(server, ctx);

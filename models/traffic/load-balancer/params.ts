@@ -25,10 +25,17 @@ import {
   shared,
   upstreamParams,
 } from '../../kit/params.js';
+import {
+  HAPROXY_2_6,
+  HAPROXY_3_5,
+  HAPROXY_VERSIONS,
+  isHaproxy,
+  NGINX_1_22,
+  NGINX_1_30,
+  NGINX_VERSIONS,
+} from '../../kit/proxy-versions.js';
 import { rule } from '../../kit/rule.js';
 
-export const NGINX = 'nginx@1.22';
-export const HAPROXY = 'haproxy@2.6';
 /** The maximum weight, as in HAProxy. It bounds the size of lookup tables and hash rings, which grow with the weights. */
 export const WEIGHT_MAX = 256;
 
@@ -36,7 +43,11 @@ const unlimited = { unlimited: true };
 const fromOne = { min: 1, unlimited: true };
 
 const definitions = {
-  like: shared.like(['none', NGINX, HAPROXY], 'none'),
+  like: shared.like(
+    ['none', ...NGINX_VERSIONS, ...HAPROXY_VERSIONS],
+    'none',
+    'nginx 1.30 and HAProxy 3.5 were not measured: they are 1.22 and 2.6 with the documented differences',
+  ),
 
   ...upstreamParams('60s', 'The balancer spreads requests over the nodes of these groups'),
   weights: counts(
@@ -86,6 +97,14 @@ const definitions = {
     ['key', 'client'],
     'key',
     'Which property of a request is hashed when `balance` is `hash` or `consistent-hash`: its key or the client that sent it',
+  ),
+  ringSize: orNone(
+    count(
+      'none',
+      'Minimum number of points on the whole ring, for `balance: consistent-hash`. Envoy calls it minimum_ring_size, and uses 1024. The servers in rotation share the points, so keys also move between the others when one leaves. With none, a server has 160 points per unit of weight',
+      { max: 1_000_000 },
+    ),
+    0,
   ),
   loadBound: count(
     'unlimited',
@@ -229,6 +248,7 @@ const changes = {
     }),
     change.to('round-robin', 'faults', { from: ['least-connections', 'peak-ewma'] }),
   ],
+  ringSize: change.more(['overload', 'imbalance'], IF_STATED),
   loadBound: change.to(125, 'overload', { givesUp: 'strict affinity' }),
   balancePer: change.to('request', ['latency', 'overload'], { givesUp: 'sticky sessions' }),
   connections: change.to('keep-alive', 'latency', { from: ['close'] }),
@@ -281,34 +301,45 @@ export const params = withChanges(definitions, changes);
 
 export type Params = ParamsOf<typeof params>;
 
+type Defaults = Partial<Record<keyof Params, unknown>>;
+
+const NGINX = {
+  backups: 'all',
+  resolve: 'once',
+  connections: 'close',
+  connectTimeout: '60s',
+  timeout: '60s',
+  queueScope: 'none',
+  attempts: 'unlimited',
+  retryTimeouts: true,
+  check: 'none',
+  maxFails: 1,
+} satisfies Defaults;
+
+/** HAProxy has no default timeouts, so these values come from the configuration file that Debian ships. */
+const HAPROXY = {
+  backups: 'first',
+  resolve: 'once',
+  // `http-reuse safe`, for clients that keep their connections.
+  connections: 'keep-alive',
+  connectTimeout: '5s',
+  timeout: '50s',
+  abortOnClose: false,
+  attempts: 4,
+  redispatch: false,
+  retryResets: false,
+  resend: 'all',
+  check: 'none',
+} satisfies Defaults;
+
 export const DEFAULTS_LIKE = {
-  [NGINX]: {
-    backups: 'all',
-    resolve: 'once',
-    connections: 'close',
-    connectTimeout: '60s',
-    timeout: '60s',
-    queueScope: 'none',
-    attempts: 'unlimited',
-    retryTimeouts: true,
-    check: 'none',
-    maxFails: 1,
-  },
-  // HAProxy has no default timeouts, so these values come from the configuration file that Debian ships.
-  [HAPROXY]: {
-    backups: 'first',
-    resolve: 'once',
-    connections: 'close',
-    connectTimeout: '5s',
-    timeout: '50s',
-    abortOnClose: false,
-    attempts: 4,
-    redispatch: false,
-    retryResets: false,
-    resend: 'all',
-    check: 'none',
-  },
-} satisfies Record<string, Partial<Record<keyof Params, unknown>>>;
+  // The default since nginx 1.29.7.
+  [NGINX_1_30]: { ...NGINX, connections: 'keep-alive' },
+  [NGINX_1_22]: NGINX,
+  // The defaults since HAProxy 3.3.
+  [HAPROXY_3_5]: { ...HAPROXY, balance: 'random', abortOnClose: true },
+  [HAPROXY_2_6]: HAPROXY,
+} satisfies Record<string, Defaults>;
 
 export const hasLimits = (p: Pick<Params, 'maxConnections' | 'maxRequests'>): boolean =>
   Math.min(p.maxConnections, p.maxRequests) < Infinity;
@@ -321,7 +352,7 @@ export const isHash = ({ balance }: Params): boolean =>
 export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
   const isStatic = ['static-round-robin', 'first', 'hash', 'ip-hash'].includes(p.balance);
   const mayWait =
-    p.maxConnections < Infinity && p.queueScope !== 'none' && (p.queueLimit > 0 || p.like === HAPROXY);
+    p.maxConnections < Infinity && p.queueScope !== 'none' && (p.queueLimit > 0 || isHaproxy(p.like));
   // `checkParams` receives `unlimited` as a number, and a distribution as a function.
   const hasQueueTimeout = typeof p.queueTimeout === 'function';
   const times = [
@@ -355,7 +386,7 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       'balance',
     ),
     rule(
-      p.attempts === Infinity && (p.like === HAPROXY || !p.redispatch),
+      p.attempts === Infinity && (isHaproxy(p.like) || !p.redispatch),
       'attempts',
       'a finite number, because these settings can retry the same server forever',
     ),
@@ -375,7 +406,7 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       'queueLimit',
     ),
     rule(
-      p.like === HAPROXY && p.maxFails > 0 && p.check === 'none',
+      isHaproxy(p.like) && p.maxFails > 0 && p.check === 'none',
       'check',
       'connect or request, because HAProxy needs an active health check to bring back a server that maxFails has ejected',
     ),
@@ -433,9 +464,10 @@ export function spreadOf(p: SettingsOf<typeof params>) {
 }
 
 export const appliesWhen: AppliesWhen<typeof params> = {
-  choices: [{ balance: ['power-of-d'] }, { balance: ['random'], like: [HAPROXY] }],
+  choices: [{ balance: ['power-of-d'] }, { balance: ['random'], like: HAPROXY_VERSIONS }],
   decay: { balance: ['peak-ewma'] },
   hashBy: { balance: ['hash', 'consistent-hash'] },
+  ringSize: { balance: ['consistent-hash'], like: ['none'] },
   keepAliveRequests: { balancePer: ['connection'] },
   keepAliveTimeout: { balancePer: ['connection'] },
   backups: { backup: 'named' },
@@ -450,6 +482,6 @@ export const appliesWhen: AppliesWhen<typeof params> = {
   checkTimeout: { check: ['connect', 'request'] },
   fall: { check: ['connect', 'request'] },
   rise: { check: ['connect', 'request'] },
-  failTimeout: { maxFails: { above: 0 }, like: ['none', NGINX] },
+  failTimeout: { maxFails: { above: 0 }, like: ['none', ...NGINX_VERSIONS] },
   maxEjected: { maxFails: { above: 0 }, like: ['none'] },
 };

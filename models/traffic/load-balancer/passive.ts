@@ -1,6 +1,7 @@
 /** Passive health checks, which eject a server from the rotation after too many failed requests. */
+
+import { isHaproxy, isNginx } from '../../kit/proxy-versions.js';
 import { noteFailure, noteSuccess } from './nginx-failures.js';
-import { HAPROXY, NGINX } from './params.js';
 import { update } from './rotation.js';
 import type { Ctx, Failure, Server, State } from './types.js';
 
@@ -17,7 +18,7 @@ export function observe(
 ): void {
   const { like, maxFails } = ctx.params;
   if (maxFails === 0) return;
-  if (like === NGINX) {
+  if (isNginx(like)) {
     // nginx counts an error that it forwards to the client as a success. It never disables its only server.
     if (failure === undefined || (failure === 'error' && !isRetried)) noteSuccess(server);
     else if (state.servers.size > 1) noteFailure(state, server, ctx);
@@ -31,7 +32,7 @@ export function observe(
  */
 function eject(state: State, server: Server, ctx: Ctx): void {
   const { like, failTimeout, maxEjected } = ctx.params;
-  if (like === HAPROXY) {
+  if (isHaproxy(like)) {
     server.passing = false;
     server.streak = 0;
   } else {

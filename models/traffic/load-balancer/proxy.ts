@@ -7,10 +7,11 @@ import {
   SECOND,
 } from '../../../src/model/index.js';
 import { passQueue } from '../../kit/own-queue.js';
+import { isHaproxy, isNginx } from '../../kit/proxy-versions.js';
 import { bind, bindingOf, disconnect } from './affinity.js';
 import { choose } from './choose.js';
 import { noteAttempt } from './imbalance.js';
-import { HAPROXY, isHash, NGINX, type Params } from './params.js';
+import { isHash, type Params } from './params.js';
 import { observe } from './passive.js';
 import { enqueue, freeSlot } from './queue.js';
 import { awaitSession, opensSession } from './sessions.js';
@@ -124,9 +125,9 @@ export function retryOf(
   if (!server.listed) return { moves: true, pause: 0 };
   if (!params.redispatch) return { moves: false, pause };
   // nginx repeats a request that a reused connection has lost, even if it has no other server.
-  const mayBeStale = params.like === NGINX && params.connections === 'keep-alive' && failure === 'reset';
+  const mayBeStale = isNginx(params.like) && params.connections === 'keep-alive' && failure === 'reset';
   if (mayBeStale && tried.length === 1 && state.servers.size === 1) return { moves: false, pause: 0 };
-  if (params.like !== HAPROXY)
+  if (!isHaproxy(params.like))
     return tried.length < state.servers.size ? { moves: true, pause: 0 } : undefined;
   // HAProxy moves a request away from the server chosen by a hash or cookie only for the last attempt, or when health
   // checks have marked that server down.
@@ -140,6 +141,6 @@ function isRetried(failure: Failure, f: string, params: Params, kinds: Operation
   if (failure === 'refused' || failure === 'unreachable') return true;
   const { like, resend, idempotent, retryResets: reset, retryTimeouts: timeout, retryErrors: error } = params;
   const isIdempotent =
-    kinds.isRead(f) || kinds.isIn(idempotent, f) || (like === NGINX && IDEMPOTENT_IN_HTTP.includes(f));
+    kinds.isRead(f) || kinds.isIn(idempotent, f) || (isNginx(like) && IDEMPOTENT_IN_HTTP.includes(f));
   return { reset, timeout, error }[failure] && (isIdempotent || resend === 'all');
 }

@@ -5,8 +5,8 @@
  * `queue` measures the waiting time, and invalidates the request's ticket if the client cancels.
  */
 import { Fifo } from '../../../src/model/index.js';
+import { isHaproxy } from '../../kit/proxy-versions.js';
 import { isDisabled } from './nginx-failures.js';
-import { HAPROXY } from './params.js';
 import { addRequests, addWaiting, isFull, leave, reject, reportFreed, takeSlot } from './slots.js';
 import type { Ctx, Job, Place, Queue, Server, State } from './types.js';
 
@@ -21,7 +21,7 @@ export function enqueue(state: State, job: Job, server: Server | undefined, ctx:
     reject(job, 'the server is full', ctx);
     return false;
   }
-  if (queue.length >= queueLimit && (like !== HAPROXY || server !== undefined)) {
+  if (queue.length >= queueLimit && (!isHaproxy(like) || server !== undefined)) {
     ctx.recordRejection('queue', 'queue full');
     reject(job, 'queue full', ctx);
     return false;
@@ -37,7 +37,7 @@ export function enqueue(state: State, job: Job, server: Server | undefined, ctx:
   state.places.set(number, place);
   if (server !== undefined) addRequests(state, job, server, 1, ctx);
   const limit = queueTimeout();
-  const timeout = like === HAPROXY && limit === Infinity ? connectTimeout : limit;
+  const timeout = isHaproxy(like) && limit === Infinity ? connectTimeout : limit;
   const maxWait = Math.min(timeout, ctx.timeLeft(request));
   if (maxWait < Infinity) ctx.after(maxWait, { kind: 'queue-timeout', place: number });
   return true;

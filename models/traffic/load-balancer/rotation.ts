@@ -1,6 +1,6 @@
 /** Computes the effective weight of each server from its health, draining, panic mode, slow start and priority level. */
 import { type Process, SECOND } from '../../../src/model/index.js';
-import { HAPROXY } from './params.js';
+import { isHaproxy } from '../../kit/proxy-versions.js';
 import { SCALE } from './pick/haproxy-round-robin.js';
 import { fillSlots, redistribute } from './queue.js';
 import { keepsClients } from './slots.js';
@@ -37,13 +37,13 @@ export function rebalance(state: State, returned: readonly Server[], ctx: Ctx): 
   for (const each of all) {
     if (redispatch && !keepsClients(state, each)) redistribute(state, each.queue, ctx);
     // In HAProxy a backup that takes over, or a server that stops draining, does not take requests from the queue.
-    if (like !== HAPROXY || returned.includes(each)) fillSlots(state, each, ctx);
+    if (!isHaproxy(like) || returned.includes(each)) fillSlots(state, each, ctx);
   }
 }
 
 export function* rampUp(state: State, server: Server, ctx: Ctx): Process {
   const { like, slowStart } = ctx.params;
-  const step = like === HAPROXY ? SECOND : Math.ceil(slowStart / STEPS);
+  const step = isHaproxy(like) ? SECOND : Math.ceil(slowStart / STEPS);
   while (server.warming !== undefined) {
     yield* ctx.sleep(step);
     server.warming = server.warming + step < slowStart ? server.warming + step : undefined;
@@ -75,10 +75,10 @@ function reweigh(state: State, server: Server, ctx: Ctx): void {
   if (!server.listed) return;
   const { like, slowStart, maxConnections } = ctx.params;
   const { weight: before, warming } = server;
-  const steps = like === HAPROXY ? SCALE : STEPS;
+  const steps = isHaproxy(like) ? SCALE : STEPS;
   const ramp = warming === undefined ? 1 : (Math.floor((steps * warming) / slowStart) + 1) / steps;
   server.weight = server.admin === 'enabled' && (server.up || state.panic) ? server.nominal * ramp : 0;
-  if (like === HAPROXY && maxConnections < Infinity)
+  if (isHaproxy(like) && maxConnections < Infinity)
     server.limit =
       warming === undefined
         ? maxConnections

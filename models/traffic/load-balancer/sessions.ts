@@ -5,8 +5,8 @@
  * the meantime, because a waiting request would otherwise take it.
  */
 import { type Request, SECOND } from '../../../src/model/index.js';
+import { isNginx } from '../../kit/proxy-versions.js';
 import { noteSuccess } from './nginx-failures.js';
-import { NGINX } from './params.js';
 import { fillSlots } from './queue.js';
 import { addLoad, addTaken } from './slots.js';
 import type { Ctx, Server, State } from './types.js';
@@ -18,7 +18,7 @@ export const opensSession = ({ meta }: Request): boolean => meta?.opens !== unde
 
 /** The server has accepted a session. nginx counts that as a success only when the session ends. */
 export function awaitSession(state: State, server: Server, ctx: Ctx): void {
-  if (ctx.params.like !== NGINX) server.fails = 0;
+  if (!isNginx(ctx.params.like)) server.fails = 0;
   hold(state, server, 1, ctx);
   ctx.after(REPORT_TIMEOUT, { kind: 'session-due', server: server.id, number: ++server.accepted });
 }
@@ -34,7 +34,7 @@ export function countSessions(state: State, server: Server | undefined, change: 
   if (server === undefined) return;
   const awaited = Math.max(0, Math.min(change, server.accepted - server.reported));
   server.reported += awaited;
-  if (change < 0 && ctx.params.like === NGINX) noteSuccess(server);
+  if (change < 0 && isNginx(ctx.params.like)) noteSuccess(server);
   if (change !== awaited) hold(state, server, change - awaited, ctx);
 }
 

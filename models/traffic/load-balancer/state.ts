@@ -11,9 +11,10 @@ import {
   tiersByRank,
 } from '../../../src/model/index.js';
 import { changesSize } from '../../kit/changing.js';
+import { isHaproxy, isNginx } from '../../kit/proxy-versions.js';
 import { waitsForOne } from './choose.js';
 import { listedOf, resizeSlots, rotationOf } from './endpoints.js';
-import { HAPROXY, isHash, NGINX } from './params.js';
+import { isHash } from './params.js';
 import { groupOf } from './pick.js';
 import { createQueue } from './queue.js';
 import { shareOut } from './rotation.js';
@@ -90,8 +91,8 @@ const policyOf = (timeout: Duration, { params: { resolve } }: Ctx): Partial<Poli
 /** A server of HAProxy has one address. nginx puts a name on its ring as a whole, and uses its addresses in turn. */
 function balanceWithinName({ params }: Ctx) {
   const { like, balance, balancePer } = params;
-  if (like === HAPROXY || balancePer !== 'request') return 'pinned';
-  return !isHash(params) || (like === NGINX && balance === 'consistent-hash') ? 'round-robin' : 'pinned';
+  if (isHaproxy(like) || balancePer !== 'request') return 'pinned';
+  return !isHash(params) || (isNginx(like) && balance === 'consistent-hash') ? 'round-robin' : 'pinned';
 }
 
 /** A handshake with a server takes a round trip. A policy under `calls` can give it further costs. */
@@ -170,7 +171,7 @@ function byGroup(ids: readonly NodeId[], ctx: Ctx): readonly (readonly NodeId[])
  */
 function addressOf(id: NodeId, ctx: Ctx): string {
   const { like, upstream, local, backup } = ctx.params;
-  if (like !== HAPROXY) return ctx.address(id);
+  if (!isHaproxy(like)) return ctx.address(id);
   const listed = [...upstream, ...local, ...backup];
   return `${ctx.address(Math.min(...listed))} ${listed.indexOf(id)}`;
 }

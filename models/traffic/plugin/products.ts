@@ -13,11 +13,11 @@ export const products: readonly Product[] = [
     names: ['nginx'],
     model: 'traffic/load-balancer',
     about:
-      'nginx as a load balancer. Retries and passive health checks follow measurements of the real program.',
+      'nginx as a load balancer. Retries and passive health checks follow measurements of 1.22. Version 1.30 adds its documented differences, and was not measured.',
     snippet: `lb:
   model: traffic/load-balancer
   params:
-    like: nginx@1.22
+    like: nginx@1.30
     upstream: api
 ${API}`,
   },
@@ -25,11 +25,11 @@ ${API}`,
     names: ['haproxy'],
     model: 'traffic/load-balancer',
     about:
-      'HAProxy as a load balancer. Queueing, retries and health checks follow measurements of the real program.',
+      'HAProxy as a load balancer. Queueing, retries and health checks follow measurements of 2.6. Version 3.5 adds its documented differences, and was not measured.',
     snippet: `lb:
   model: traffic/load-balancer
   params:
-    like: haproxy@2.6
+    like: haproxy@3.5
     upstream: api
 ${API}`,
   },
@@ -38,7 +38,7 @@ ${API}`,
     model: 'traffic/load-balancer',
     about: 'A layer 7 load balancer with active health checks.',
     approximation:
-      'This product was not measured, so the parameter "like" has no preset for it. Copy the algorithm, timeouts and retries from your configuration.',
+      'This product was not measured, so the parameter "like" has no preset for it. Copy the algorithm, timeouts and retries from your configuration. The ring hash of Envoy and Istio is `balance: consistent-hash` with `ringSize: 1024`.',
     snippet: `lb:
   model: traffic/load-balancer
   params:
@@ -69,7 +69,7 @@ ${API}`,
     snippet: `gateway:
   model: traffic/gateway
   params:
-    like: nginx@1.22
+    like: nginx@1.30
     upstream: api
     limit: 100
     burst: 20

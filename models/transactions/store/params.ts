@@ -25,6 +25,7 @@ const definitions = {
     'It applies to snapshot-isolation and serializable-snapshot. With first-updater-wins, the second writer waits and then aborts, as in PostgreSQL. With first-committer-wins, the second transaction to commit aborts. With ignored, the second writer waits and then overwrites, as in MySQL’s REPEATABLE READ',
   ),
   replicas: shared.replicas(1, 'The replicas of a shard use Raft. The number of shards is count / replicas'),
+  zoneAware: shared.zoneAware(),
   service: shared.serviceByOperation(
     'exponential(100us)',
     'In a transaction, each `read` and each `write` occupies a core for this time, and so does announcing a `commit` to other shards',
@@ -57,4 +58,5 @@ export const params = withChanges(definitions, {
   backoff: change.less('faults'),
   // More replicas also need a multiple of the node count.
   replicas: [],
+  zoneAware: change.to(true, 'faults'),
 });

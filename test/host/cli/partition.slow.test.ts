@@ -306,3 +306,20 @@ test.each([
   expect(run).toThrow(message);
   expect(run).not.toThrow(/9{60}/);
 });
+
+describe('a ring of a fixed size', () => {
+  test('has the points of Envoy’s ring', () => {
+    const owners = (option: string) => json(`ring --nodes 10 --keys a,b,c,d,e,f,g,h ${option}`).owners;
+    expect(owners('--ring-size 1024')).toEqual(owners('--virtual-nodes 103'));
+  });
+
+  test('moves about 17 % of the keys when one of ten nodes leaves', () => {
+    const { moved, settings } = json('ring --nodes 10 --keys 20000 --ring-size 1024 --remove 3');
+    expect(settings).toEqual({ hash: 'murmur3-128', ringSize: 1024 });
+    expect(Math.abs(moved.movedRatio - 0.17)).toBeLessThan(0.025);
+  });
+
+  test('cannot also have a number of virtual nodes', () => {
+    expect(() => output('ring --nodes 10 --ring-size 1024 --virtual-nodes 5')).toThrow(UsageError);
+  });
+});

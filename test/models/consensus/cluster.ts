@@ -78,6 +78,7 @@ const DEFAULTS: Params = {
   lease: 150 * MS,
   driftBound: 0.01,
   preVote: true,
+  checkQuorum: true,
   fencing: false,
   reads: 'log',
   maxBatch: 64,

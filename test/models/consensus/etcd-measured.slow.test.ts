@@ -24,7 +24,7 @@ function cluster(faults: readonly object[], { params, client, count = 3 }: Setup
   const scenario = {
     duration: '28s',
     nodes: {
-      db: { model: 'consensus/raft', count, params: { like: 'etcd', ...params }, disk: { sync: '5ms' } },
+      db: { model: 'consensus/raft', count, params: { like: 'etcd@3.5', ...params }, disk: { sync: '5ms' } },
     },
     clients: { app: { ...app, timeout: '30s', from: '5s', until: '20s', ...client } },
     faults: [{ at: '4s', request: 'leader(db)', f: 'transfer', nodes: 'db/1' }, ...faults],

@@ -216,7 +216,7 @@ test.each([
   ['read', 'round-robin'],
   ['write', 'primary'],
 ])('the estimate of a %s to etcd with the balance %s counts the way through a follower', (f, balance) => {
-  const store = { model: 'consensus/raft', params: { like: 'etcd' }, disk: { sync: '0ms' } };
+  const store = { model: 'consensus/raft', params: { like: 'etcd@3.5' }, disk: { sync: '0ms' } };
   const more = { duration: '20s', warmUp: '4s', network: { latency: '1ms' }, expect: ['mean(app) < 1s'] };
   const app = { arrivals: 'constant(10/s)', from: '3s', operations: { [f]: '100%' }, balance };
   const text = textOf(store, 3, app, more);

@@ -61,7 +61,7 @@ faults: [${outages.map(([at, time], i) => `{ at: ${at}s, for: ${time}s, crash: a
     expect(near.map((row) => row.join('/')).join(', ')).toBe(measured);
   }
 
-  const HAPROXY = 'like: haproxy, check: connect, checkInterval: 200ms, redispatch: true';
+  const HAPROXY = 'like: haproxy@2.6, check: connect, checkInterval: 200ms, redispatch: true';
   const IN_TURN = [1, 4, 7, 10].map((at): Outage => [at, 2]);
   const EVERY_20S = [1, 21, 41, 61].map((at): Outage => [at, 3]);
 
@@ -73,7 +73,7 @@ faults: [${outages.map(([at, time], i) => `{ at: ${at}s, for: ${time}s, crash: a
   });
 
   test('nginx piles the sessions up on the last server, and then turns nearly all away', () => {
-    const found = restart('like: nginx', 1000, [...IN_TURN.slice(0, 3), [10, 60]], [3.9, 6.9, 9.9, 145]);
+    const found = restart('like: nginx@1.22', 1000, [...IN_TURN.slice(0, 3), [10, 60]], [3.9, 6.9, 9.9, 145]);
     expectCounts(found.slice(0, 3), '0/334/333/333, 0/0/500/500, 0/0/0/1000');
     expectCounts(found.slice(3), '13/13/12/7', () => 3);
   });
@@ -82,7 +82,7 @@ faults: [${outages.map(([at, time], i) => `{ at: ${at}s, for: ${time}s, crash: a
     ['1', [4.5, 24.5, 44.5, 64.5, 121], '0/67/67/66, 1/0/100/99, 2/1/0/197, 3/2/1/0, 8/7/6/5'],
     ['none', [4.5, 24.5, 44.5, 70], '0/67/67/66, 22/0/89/89, 52/29/0/119, 92/69/39/0'],
   ])('nginx with maxFails: %s, and a restart every 20 s', (maxFails, times, measured) => {
-    expectCounts(restart(`like: nginx, maxFails: ${maxFails}`, 200, EVERY_20S, times), measured);
+    expectCounts(restart(`like: nginx@1.22, maxFails: ${maxFails}`, 200, EVERY_20S, times), measured);
   });
 });
 
@@ -209,7 +209,7 @@ clients: { users: { target: api, arrivals: '${pairs(3000)}', operations: { get: 
     const behindNginx = (f: string) =>
       failures({
         'nodes.lb':
-          '{ model: traffic/load-balancer, params: { like: nginx, upstream: api, connections: keep-alive } }',
+          '{ model: traffic/load-balancer, params: { like: nginx@1.22, upstream: api, connections: keep-alive } }',
         'nodes.api.connections': '{ idle: 6s, keepAliveHint: true }',
         'clients.users': `{ target: lb, arrivals: '${pairs(6000)}', operations: { ${f}: 100% } }`,
       });

@@ -63,7 +63,7 @@ describe('server selection', () => {
 
   const all = models.get('traffic/load-balancer')!.params.balance.options as string[];
   test.each(all)('%s skips an unavailable server, and rejects requests if all are unavailable', (how) => {
-    for (const like of ['none', 'nginx@1.22', 'haproxy@2.6']) {
+    for (const like of ['none', 'nginx@1.22', 'haproxy@2.6', 'nginx@1.30', 'haproxy@3.5']) {
       const faults = [
         command(0, 'drain', 1),
         'at: 1s, request: lb, f: disable-server, nodes: s',

@@ -5,17 +5,17 @@
 import { expect, test } from 'vitest';
 import { keyOf } from '../../../models/kit/partitioners/index.js';
 import { consistentHash, type RingRule } from '../../../models/traffic/load-balancer/pick/ring.js';
-import { RINGS } from '../../../models/traffic/load-balancer/pick.js';
+import { ringRuleOf } from '../../../models/traffic/load-balancer/pick.js';
 import type { Request } from '../../../src/model/index.js';
 import { evaluated } from '../../support/evaluated.js';
 import { parsed, resultOf } from '../../support/queues.js';
 import { balance } from './rig.js';
 
-const HAPROXY = RINGS['haproxy@2.6'];
+const HAPROXY = ringRuleOf('haproxy@2.6');
 const KEYS = Array.from({ length: 10_000 }, (_, i) => keyOf(`${i}`, 'murmur3-128'));
 
-function ringOf(rule: RingRule, set: number, weight = 1, bound = Infinity) {
-  const servers = Array.from({ length: 10 }, (_, index) => ({
+function ringOf(rule: RingRule, set: number, weight = 1, bound = Infinity, length = 10) {
+  const servers = Array.from({ length }, (_, index) => ({
     index,
     weight,
     load: 0,
@@ -26,11 +26,11 @@ function ringOf(rule: RingRule, set: number, weight = 1, bound = Infinity) {
   return { servers, serverOf: (key: number) => pick(() => true, { key } as Request)! };
 }
 
-function medianPeak(rule: RingRule, weight = 1): number {
+function medianPeak(rule: RingRule, weight = 1, count = 10): number {
   const peaks = Array.from({ length: 61 }, (_, set) => {
-    const { servers, serverOf } = ringOf(rule, set, weight);
+    const { servers, serverOf } = ringOf(rule, set, weight, Infinity, count);
     for (const key of KEYS.keys()) serverOf(key).load++;
-    return Math.max(...servers.map(({ load }) => load)) / 1000;
+    return Math.max(...servers.map(({ load }) => load)) / (KEYS.length / count);
   });
   return peaks.sort((a, b) => a - b)[30]!;
 }
@@ -40,7 +40,7 @@ test.each([
   ['haproxy@2.6', 1, 1.26],
   ['haproxy@2.6', 100, 1.04],
 ] as const)('%s with the weight %i has a median peak of %d', (like, weight, measured) => {
-  expect(medianPeak(RINGS[like], weight)).toBeCloseTo(measured, 1);
+  expect(medianPeak(ringRuleOf(like), weight)).toBeCloseTo(measured, 1);
 });
 
 test('taking the next point instead of the nearer one is less even than HAProxy', () => {
@@ -90,7 +90,7 @@ test.each([
   const { evaluations } = evaluated(`
 duration: 5s
 nodes:
-  lb: { model: load-balancer, params: { like: nginx, upstream: name, balance: ${algorithm} } }
+  lb: { model: load-balancer, params: { like: nginx@1.22, upstream: name, balance: ${algorithm} } }
   name: { model: regions/dns, params: { upstream: api } }
   api: { model: service, count: 4, params: { cores: 1, operations: [ compute 4ms ] } }
 clients: { users: { target: lb, arrivals: constant(100/s), keys: uniform(1) } }
@@ -105,9 +105,36 @@ test.each([
   const text = `
 duration: 10s
 nodes:
-  lb: { model: load-balancer, params: { like: haproxy, upstream: api, balance: ${algorithm} } }
+  lb: { model: load-balancer, params: { like: haproxy@2.6, upstream: api, balance: ${algorithm} } }
   api: { model: service, count: 5, params: { cores: 1, operations: [ compute 2ms ] } }
 clients: { users: { target: lb, arrivals: constant(1000/s), history: false } }
 expect: [ utilisation(api.cores) < 39% ]`;
   expect(resultOf(parsed(text), 6).expectations[0]!.observed.includes('in single runs')).toBe(isReported);
 });
+
+test('on Envoy’s ring of 1,024 points, the busiest of 64 servers has about 1.74 times the mean', () => {
+  const peak = medianPeak({ ...ringRuleOf('none'), ringSize: 1024 }, 1, 64);
+  expect(Math.abs(peak - 1.74)).toBeLessThan(0.1);
+});
+
+test.each([
+  ['1024', true],
+  ['none', false],
+])(
+  'with ringSize %s, keys move between the other servers when one leaves the rotation: %s',
+  (size, moves) => {
+    const requests = [0, 2].flatMap((start) =>
+      Array.from({ length: 300 }, (_, key) => ({ at: start + key / 1000, key })),
+    );
+    const faults = ['at: 1s, request: lb, f: disable-server, nodes: s/1'];
+    const { order } = balance(`balance: consistent-hash, ringSize: ${size}`, requests, {
+      servers: 10,
+      faults,
+    });
+    const moved = [...order.slice(0, 300)].filter(
+      (server, key) => server !== 'a' && server !== order[300 + key],
+    );
+    expect(order.slice(300)).not.toContain('a');
+    expect(moved.length > 0).toBe(moves);
+  },
+);

@@ -199,7 +199,7 @@ const STORE_POLICIES = {
 };
 
 export const BALANCER = {
-  like: ['nginx', 'haproxy'],
+  like: ['nginx', 'haproxy', 'nginx@1.22', 'haproxy@2.6'],
   local: ['inner'],
   prefer: ['zone', 'region'],
   backup: ['leaf'],
@@ -221,6 +221,7 @@ export const BALANCER = {
   choices: [3],
   decay: ['50ms'],
   hashBy: ['client'],
+  ringSize: [16, 1024],
   loadBound: [125],
   timeout: TIMEOUTS,
   connections: ['keep-alive', 'close'],
@@ -277,6 +278,7 @@ export const CACHE = {
   holdOff: ['10ms'],
   invalidation: ['ttl'],
   partitioner: ['modulo', 'jump'],
+  zoneAware: [false],
   valueSize: [undefined, undefined, undefined, '2kB'],
   flushAfter: ['5ms'],
   eventDelay: ['5ms'],
@@ -732,6 +734,7 @@ export const LOG = {
   batchCost: ['1ms'],
   idempotence: [false],
   replicas: [1, 2],
+  zoneAware: [false],
   requiredAcks: ['0', '1'],
   minInsyncReplicas: [2],
   flushInterval: ['0s', '50ms'],

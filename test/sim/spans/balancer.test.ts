@@ -9,7 +9,7 @@ const balanced = (params: object, count = 1) => ({
 const LONG_TIMEOUT = { timeout: '10s' };
 
 test('a handshake takes a round trip and is not counted as a call', () => {
-  const seen = followed(balanced({ like: 'nginx' }));
+  const seen = followed(balanced({ like: 'nginx@1.22' }));
   expect(hopsOf(seen)).toEqual({
     'work at b': 200,
     'handshake a → b': 2,

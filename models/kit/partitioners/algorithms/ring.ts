@@ -15,7 +15,7 @@ export const ring: Algorithm = {
   about: 'consistent hashing with virtual nodes',
   source: 'Karger et al., STOC 1997; DeCandia et al. (Dynamo), SOSP 2007',
   weighted: true,
-  reads: ['hash', 'points'],
+  reads: ['hash', 'points', 'ringSize'],
   movesLeast: true,
   build: (layout) => ringPartitioner(layout.members, pointsOf(layout), bitsOf(layout.settings)),
 };
@@ -40,12 +40,26 @@ export function ringPartitioner(
 
 export function pointsOf({ members, settings }: Layout): readonly Point[] {
   const { hash, bits } = HASHES[settings.hash];
+  const points = settings.ringSize ? pointsPerWeight(members, settings.ringSize) : settings.points;
   return members.flatMap(({ id, weight }, member) =>
-    Array.from({ length: pointCount(weight, settings.points) }, (_, i): Point => {
+    Array.from({ length: pointCount(weight, points) }, (_, i): Point => {
       const { high, low } = hash(`${id}-${i}`);
       return bits === 32 ? { high: low, low: 0, member } : { high, low, member };
     }),
   );
+}
+
+/**
+ * The points per unit of weight on a ring of at least `ringSize` points, on which the lightest member has a whole number.
+ * They depend on all members, so a change also moves keys between the others.
+ */
+export function pointsPerWeight(members: readonly Member[], ringSize: number): number {
+  const total = members.reduce((sum, { weight }) => sum + weight, 0);
+  const lightest = members.reduce(
+    (least, { weight }) => (weight > 0 ? Math.min(least, weight) : least),
+    total,
+  );
+  return Math.ceil((ringSize * lightest) / total) / lightest;
 }
 
 /** The number of ring points for a member, which is at least 1 unless its weight is zero. */

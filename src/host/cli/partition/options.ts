@@ -90,7 +90,7 @@ export function readOptions(algorithm: Algorithm, args: readonly string[]): Opti
  * only the options of this algorithm.
  */
 function addSettings(command: Command, { reads, defaults }: Algorithm): void {
-  const usual = { ...DEFAULTS, ...defaults, capacity: 'twice the nodes, at least 64' };
+  const usual = { ...DEFAULTS, ...defaults, capacity: 'twice the nodes, at least 64', ringSize: 'none' };
   const add = (name: SettingName | 'hash', flags: string, about: string) =>
     command.addOption(
       new Option(flags, `${about} (default: ${usual[name] === 'ketama' ? 'md5' : usual[name]})`).hideHelp(

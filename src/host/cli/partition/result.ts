@@ -44,7 +44,9 @@ export function resultOf(options: PartitionOptions): PartitionResult {
     algorithm: algorithm.name,
     source: algorithm.source,
     settings: Object.fromEntries(
-      [...algorithm.reads, ...(settings.raw ? (['raw'] as const) : [])].map((name) => [name, settings[name]]),
+      [...algorithm.reads, ...(settings.raw ? (['raw'] as const) : [])]
+        .filter((name) => name !== (settings.ringSize === undefined ? 'ringSize' : 'points'))
+        .map((name) => [name, settings[name]!]),
     ),
     keys: keys.length,
     members: members.length,

@@ -6,6 +6,7 @@ import {
   DEFAULTS,
   HASHES,
   type Member,
+  pointsPerWeight,
   type Settings,
 } from '../../../../models/kit/partitioners/index.js';
 import { didYouMean, oneOf } from '../../../language/suggest.js';
@@ -33,6 +34,12 @@ const whole = (option: string, about: string, min: number, max: number): Setting
 /** Numeric settings. */
 export const SETTINGS = {
   points: whole('--virtual-nodes', 'number of virtual nodes for a node of weight 1', 1, 100_000),
+  ringSize: whole(
+    '--ring-size',
+    'minimum number of virtual nodes in all, instead of a number for each node; Envoy uses 1024',
+    1,
+    1_000_000,
+  ),
   probes: whole('--probes', 'number of probes per key', 1, 10_000),
   tableSize: whole('--table-size', 'size of the lookup table; must be prime', 2, 2_097_143),
   capacity: whole(
@@ -77,6 +84,8 @@ export function readSettings(
     settings[name] =
       name === 'hash' ? readHash(text) : readNumber(`${SETTINGS[name].option} takes`, text, SETTINGS[name]);
   }
+  if ('ringSize' in settings && 'points' in settings)
+    throw new UsageError('--ring-size determines the number of virtual nodes, so leave out --virtual-nodes');
   if (settings.hash === 'murmur2' && algorithm.name !== 'modulo')
     throw new UsageError(
       `--hash murmur2 is Kafka's 31-bit hash, which is for modulo, not for ${algorithm.name}`,
@@ -92,14 +101,18 @@ export function checkSettings(
   members: readonly Member[],
   settings: Settings,
 ): void {
-  const { points, tableSize, capacity, slots, shardSize } = settings;
+  const { points, ringSize, tableSize, capacity, slots, shardSize } = settings;
   const nodes = members.length;
   const weight = members.reduce((sum, each) => sum + each.weight, 0);
   const refuse = (why: string) => {
     throw new UsageError(why);
   };
   const placed = name === 'ketama' ? nodes : weight;
-  if (reads.includes('points') && points * placed > POINTS_MAX)
+  if (ringSize !== undefined && pointsPerWeight(members, ringSize) * weight > POINTS_MAX)
+    refuse(
+      `--ring-size: the weights differ so much that the ring needs more than ${POINTS_MAX} virtual nodes`,
+    );
+  if (ringSize === undefined && reads.includes('points') && points * placed > POINTS_MAX)
     refuse(
       `--virtual-nodes: ${points} per unit of weight, times a total weight of ${placed}, is more than ${POINTS_MAX}; use ${placed > POINTS_MAX ? 'lower weights' : `at most ${Math.floor(POINTS_MAX / placed)}`}`,
     );

@@ -30,6 +30,9 @@ sweep:
       nodes.it.params.attempts: 3
       nodes.it.params.retryErrors: true
       nodes.it.params.resend: idempotent
+    ring:
+      nodes.it.params.balance: consistent-hash
+      nodes.it.params.ringSize: 1024
     bounded:
       nodes.it.params.balance: consistent-hash
       nodes.it.params.loadBound: 125

@@ -4,7 +4,7 @@ import { run } from '../../../sim/calls/running.js';
 import { play } from './play.js';
 
 const VARNISH = 'like: varnish';
-const NGINX = 'like: nginx';
+const NGINX = 'like: nginx@1.22';
 const SQUID = 'like: squid';
 const ATS = 'like: trafficserver';
 const LOCK = `${NGINX}, collapse: true`;
@@ -124,7 +124,7 @@ describe('nginx', () => {
 duration: 5s
 network: { latency: 0ms }
 nodes:
-  proxy: { model: caching/http-proxy, params: { like: nginx, upstream: origin, memory: 5MiB, valueSize: 10kB, start: cold } }
+  proxy: { model: caching/http-proxy, params: { like: nginx@1.22, upstream: origin, memory: 5MiB, valueSize: 10kB, start: cold } }
   origin: { model: caching/http-origin, params: { headers: max-age=600, service: 0ms } }
 clients: { users: { target: proxy, arrivals: constant(1000/s), operations: { read: 100% }, keys: uniform(${keys}) } }`,
         {},
