@@ -14,7 +14,7 @@ export const products: readonly Product[] = [
     model: 'traffic/load-balancer',
     like: 'nginx',
     about:
-      'nginx as a load balancer. Retries and passive health checks follow measurements of version 1.22. Later versions were not measured.',
+      'nginx as a load balancer. Retries and passive health checks follow measurements of 1.22. Version 1.30 adds its documented differences, and was not measured.',
     snippet: `lb:
   model: traffic/load-balancer
   params:
@@ -27,7 +27,7 @@ ${API}`,
     model: 'traffic/load-balancer',
     like: 'haproxy',
     about:
-      'HAProxy as a load balancer. Queueing, retries and health checks follow measurements of version 2.6. Later versions were not measured.',
+      'HAProxy as a load balancer. Queueing, retries and health checks follow measurements of 2.6. Version 3.5 adds its documented differences, and was not measured.',
     snippet: `lb:
   model: traffic/load-balancer
   params:
@@ -40,7 +40,7 @@ ${API}`,
     model: 'traffic/load-balancer',
     about: 'A layer 7 load balancer with active health checks.',
     approximation:
-      'This product was not measured, so the parameter "like" has no preset for it. Copy the algorithm, timeouts and retries from your configuration.',
+      'This product was not measured, so the parameter "like" has no preset for it. Copy the algorithm, timeouts and retries from your configuration. The ring hash of Envoy and Istio is `balance: consistent-hash` with `ringSize: 1024`.',
     snippet: `lb:
   model: traffic/load-balancer
   params:
