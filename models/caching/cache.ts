@@ -1,6 +1,7 @@
 /** A cache server: sharded, replicated, and empty after a restart. See docs/how-to/caches.md. */
 
 import {
+  asFact,
   broadcasts,
   type Context,
   change,
@@ -44,7 +45,12 @@ const definitions = {
     0,
   ),
   threads: shared.threads(4, 'A request that is waiting for the backing store does not hold a thread'),
-  service: shared.service('20us'),
+  service: asFact(shared.service('20us'), {
+    range: ['5us', '50us'],
+    source: 'An estimate, for 20,000 to 200,000 small requests a second on one thread',
+    seenIn: 'threads',
+    noun: 'service time',
+  }),
 };
 
 const params = withChanges(definitions, {

@@ -6,6 +6,7 @@
  */
 
 import {
+  asFact,
   change,
   count,
   defineModel,
@@ -33,7 +34,15 @@ export const httpOrigin = defineModel({
     {
       headers: list('Cache headers of the responses, such as [max-age=60, stale-if-error=600]', readHeaders),
       status: count(200, 'HTTP status of the responses', { min: 200, max: 599 }),
-      service: shared.service('10ms', 'It does not include the time spent waiting for the upstream group'),
+      service: asFact(
+        shared.service('10ms', 'It does not include the time spent waiting for the upstream group'),
+        {
+          range: ['1ms', '50ms'],
+          source: 'An estimate, from a static file to a page that is rendered',
+          seenIn: 'workers',
+          noun: 'service time',
+        },
+      ),
       ...serverParams(),
       upstream: shared.upstream(
         'If set, these groups supply the content of the responses. Their errors are passed on without cache headers',

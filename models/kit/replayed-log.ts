@@ -1,4 +1,5 @@
 /** Adds `applyTime` and the measure `replication-lag` to a store whose followers apply the log of one leader. */
+
 import type {
   Context,
   Instant,
@@ -8,7 +9,8 @@ import type {
   MonitoredGroup,
   NodeId,
 } from '../../src/model/index.js';
-import { change, withChanges } from '../../src/model/index.js';
+import { asFact, change, withChanges } from '../../src/model/index.js';
+import { KEY_VALUE_APPLY_TIME } from './facts.js';
 import { applyTime, LagMeter, measuresLag, REPLICATION_LAG, type Replay, replayResources } from './replay.js';
 
 type LogStore = ModelTypes & { readonly state: { readonly replay: Replay | undefined } };
@@ -36,7 +38,10 @@ export const withReplay = <T extends LogStore>(store: Model<T>, log: Log<T>): Mo
     ...store,
     params: {
       ...store.params,
-      ...withChanges({ applyTime: applyTime('0ms') }, { applyTime: change.work() }),
+      ...withChanges(
+        { applyTime: asFact(applyTime('0ms'), KEY_VALUE_APPLY_TIME) },
+        { applyTime: change.work() },
+      ),
     },
     measures: { ...store.measures, 'replication-lag': REPLICATION_LAG },
     resources: replayResources,

@@ -34,7 +34,8 @@ export const replicationCostParams = withChanges(
       ),
       {
         range: ['10us', '200us'],
-        source: 'Measured with etcd, PostgreSQL and Valkey',
+        source:
+          'An estimate. With etcd, PostgreSQL and Valkey, it was measured as 22 % to 40 % of the processor time of a single write',
         seenIn: 'replication',
         noun: 'cost of replication',
       },

@@ -7,6 +7,7 @@
  */
 
 import {
+  asFact,
   type Context,
   change,
   choice,
@@ -21,13 +22,17 @@ import {
 } from '../../src/model/index.js';
 import { withCapacity } from '../kit/capacity.js';
 import { itemsIn, noteWritten, syncDisk, withEngine } from '../kit/engine/store.js';
+import { PROJECTION_TIME } from '../kit/facts.js';
 import { shared } from '../kit/params.js';
 import { connected, executed, written } from '../kit/store-demand.js';
 import { type Change, changeIn, delivery } from './contract.js';
 
 const definitions = {
   upstream: shared.upstream('This is the database that the model copies and forwards writes to'),
-  apply: delay('1ms', 'Time to apply one message. Messages are applied one at a time'),
+  apply: asFact(
+    delay('1ms', 'Time to apply one message. Messages are applied one at a time'),
+    PROJECTION_TIME,
+  ),
   whenBehind: choice(
     ['read-stale', 'wait', 'read-database'],
     'read-stale',

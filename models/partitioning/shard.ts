@@ -5,7 +5,9 @@
  * and value, or null. An optional cache of recently read keys makes reads faster. The cache is write-through, so
  * responses are never stale.
  */
+
 import {
+  asFact,
   change,
   delay,
   demand,
@@ -18,6 +20,7 @@ import {
   withChanges,
 } from '../../src/model/index.js';
 import { servesItemsAt, serviceTime } from '../kit/capacity.js';
+import { KEY_VALUE_TIME, queryTimeAt } from '../kit/facts.js';
 import { QUEUE_LIMIT_CHANGES, shared } from '../kit/params.js';
 import { createMemory, load, type Memory, recall } from './shard/memory.js';
 
@@ -37,14 +40,18 @@ interface Served extends Message {
 
 const definitions = {
   threads: shared.threads(1),
-  service: shared.serviceByOperation('exponential(1ms)'),
+  service: asFact(shared.serviceByOperation('exponential(1ms)'), queryTimeAt('threads')),
   servicePerItem: shared.servicePerItem(),
   queueLimit: shared.queueLimit('unlimited', 'Requests that arrive at a full queue are rejected'),
   cacheKeys: orNone(
     shared.cacheKeys('none', 'A read of a cached key takes `cacheService` instead of `service`'),
     0,
   ),
-  cacheService: delay('exponential(100us)', 'Service time of a read that hits the cache'),
+  cacheService: asFact(delay('exponential(100us)', 'Service time of a read that hits the cache'), {
+    ...KEY_VALUE_TIME,
+    seenIn: 'threads',
+    noun: 'service time of a cache hit',
+  }),
 };
 
 const params = withChanges(definitions, {

@@ -1,5 +1,6 @@
 /** A machine on which the nodes of other groups run. The core places them; see `lifecycle.machines`. */
 import {
+  asFact,
   change,
   count,
   defineModel,
@@ -15,10 +16,17 @@ const MEBIBYTE = 1024 * 1024;
 
 const params = withChanges(
   {
-    allocatableCpu: structured(
-      'The allocatable CPU of a machine, such as `4` or `3920m`. The CPU requests of its nodes must fit into it, and the nodes compete for it. The default is unlimited',
-      (given) => given.quantity('cpu'),
-      'cores or millicores',
+    allocatableCpu: asFact(
+      structured(
+        'The allocatable CPU of a machine, such as `4` or `3920m`. The CPU requests of its nodes must fit into it, and the nodes compete for it. The default is unlimited',
+        (given) => given.quantity('cpu'),
+        'cores or millicores',
+      ),
+      {
+        range: [2, 192],
+        source: 'The vCPUs of the machines m7i.large and m7i.48xlarge of Amazon EC2',
+        noun: 'cores',
+      },
     ),
     allocatableMemory: structured(
       'The allocatable memory of a machine, such as `15Gi`. The memory requests of its nodes must fit into it. The default is unlimited',

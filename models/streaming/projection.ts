@@ -4,6 +4,7 @@
  */
 
 import {
+  asFact,
   type Context,
   change,
   count,
@@ -19,6 +20,7 @@ import {
   type Request,
   withChanges,
 } from '../../src/model/index.js';
+import { PROJECTION_TIME } from '../kit/facts.js';
 import { shared } from '../kit/params.js';
 import { type Change, changeIn } from '../messaging/api.js';
 import { askLeaders, BACKOFF, checkUpstream, fetchRecords, WAIT_MAX, workOn } from './partition-reader.js';
@@ -28,7 +30,10 @@ const definitions = {
   upstream: shared.upstream(
     'This is the log whose first topic the model reads, and to which it forwards writes',
   ),
-  apply: delay('1ms', 'Time to apply one message. Loading one row of a snapshot takes the same time'),
+  apply: asFact(
+    delay('1ms', 'Time to apply one message. Loading one row of a snapshot takes the same time'),
+    PROJECTION_TIME,
+  ),
   snapshotEvery: orNone(
     count(
       'none',

@@ -1,6 +1,6 @@
 /** Shared rate-limit counters for gateways. As with a Redis script, each decision is atomic and uses the store's clock. */
 
-import { change, defineModel, demand, withChanges } from '../../src/model/index.js';
+import { asFact, change, defineModel, demand, withChanges } from '../../src/model/index.js';
 import { ALGORITHMS, createLimiter, type Key, type Limiter } from '../kit/limiters.js';
 import { shared } from '../kit/params.js';
 import { type Rule, timeFor } from './gateway/rule.js';
@@ -18,7 +18,17 @@ export const limiterStore = defineModel({
     throttle:
       'decides whether a gateway may forward one request; the request carries the rate limit as its value',
   },
-  params: withChanges({ service: shared.service('50us') }, { service: change.work() }),
+  params: withChanges(
+    {
+      service: asFact(shared.service('50us'), {
+        range: ['10us', '100us'],
+        source: 'An estimate, from one increment in memory to a short script',
+        seenIn: 'threads',
+        noun: 'service time',
+      }),
+    },
+    { service: change.work() },
+  ),
   callees: [],
   resources: () => ({ threads: { servers: 1, queueLimit: Infinity } }),
   demand: { request: (p) => demand.use('threads', 1, p.service) },

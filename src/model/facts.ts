@@ -24,6 +24,6 @@ export const asFact = <const S extends object>(spec: S, fact: Fact): S => ({ ...
 /** The cores of a node. */
 export const CORES_FACT: Fact = {
   range: [1, 192],
-  source: 'From a container with one CPU to the largest general-purpose machine of Amazon EC2, m7i.48xlarge',
+  source: 'From a container with one CPU to a large machine, such as m7i.48xlarge of Amazon EC2',
   seenIn: 'cores',
 };

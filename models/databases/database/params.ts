@@ -14,6 +14,7 @@ import {
 } from '../../../src/model/index.js';
 import { connectionParams } from '../../kit/capacity.js';
 import { contentionParams } from '../../kit/contention.js';
+import { queryTimeAt } from '../../kit/facts.js';
 import { fencing } from '../../kit/fencing.js';
 import { REPLICATION_CHANGES, params as replicationParams } from '../../kit/leader-follower/params.js';
 import { measures as replicationMeasures } from '../../kit/leader-follower/types.js';
@@ -36,12 +37,7 @@ const definitions = {
       '1ms',
       'This is the query time, for which the request occupies a core. In a transaction, each `read` and each `write` takes this time. A commit also waits for the disk',
     ),
-    {
-      range: ['200us', '5ms'],
-      source: 'From a cached read by primary key to a query that joins a few tables through indexes',
-      seenIn: 'cores',
-      noun: 'service time',
-    },
+    queryTimeAt('cores'),
   ),
   servicePerItem: shared.servicePerItem(),
   cores: shared.cores('unlimited'),
@@ -62,7 +58,12 @@ const definitions = {
     false,
     'Whether the commits of a group of two nodes wait for a failed standby until it is back (synchronous_mode_strict in Patroni). By default, the remaining node commits alone, and the other node cannot be promoted until it has caught up',
   ),
-  applyTime: applyTime('100us'),
+  applyTime: asFact(applyTime('100us'), {
+    range: ['10us', '500us'],
+    source: 'An estimate, from the replay of a physical log in memory to logical replication',
+    seenIn: 'replay',
+    noun: 'apply time',
+  }),
   reads: shared.reads(
     ['any', 'token'],
     'any',
@@ -86,7 +87,14 @@ const definitions = {
     '1h',
     'Interval between backups (with failover: restore, or a tableRecovery from backups)',
   ),
-  restoreTime: duration('30min', 'Time that restoring a backup takes, without the replay of the log'),
+  restoreTime: asFact(
+    duration('30min', 'Time that restoring a backup takes, without the replay of the log'),
+    {
+      range: ['5min', '4h'],
+      source: 'An estimate, for 60 GB to 3 TB at about 200 MB/s',
+      noun: 'restore time',
+    },
+  ),
   ...tableRecoveryParams,
   failback: shared.failback(
     'unlimited',
@@ -129,9 +137,13 @@ const definitions = {
     'The time that the relay waits between two polls of the outbox (with outbox: poll)',
   ),
   maxBatch: shared.maxBatch(100, 'The relay reads this many messages from the outbox at a time'),
-  captureDelay: duration(
-    '5ms',
-    'The delay between a commit and its detection by the relay (with outbox: cdc)',
+  captureDelay: asFact(
+    duration('5ms', 'The delay between a commit and its detection by the relay (with outbox: cdc)'),
+    {
+      range: ['1ms', '500ms'],
+      source: 'An estimate, from a relay that streams the log to one that polls it twice a second',
+      noun: 'capture delay',
+    },
   ),
   checkpointEvery: duration(
     '1s',

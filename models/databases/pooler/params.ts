@@ -1,5 +1,6 @@
 /** The parameters of `databases/pooler`. */
 import {
+  asFact,
   change,
   count,
   duration,
@@ -57,9 +58,17 @@ const definitions = {
     'Time after a failed login in which a node opens no server connection (server_login_retry). If it has none left, new requests fail at once',
   ),
   promotionDelay: duration('0s', 'Time from the promotion of a replica until the pooler uses it'),
-  service: shared.service(
-    '30us',
-    'Each node has one core, which the request occupies for this time. The default is an assumption, and was not measured',
+  service: asFact(
+    shared.service(
+      '30us',
+      'Each node has one core, which the request occupies for this time. The default is an assumption, and was not measured',
+    ),
+    {
+      range: ['10us', '100us'],
+      source: 'An estimate, for 10,000 to 100,000 queries a second on one core',
+      seenIn: 'cores',
+      noun: 'service time',
+    },
   ),
 };
 

@@ -1,5 +1,7 @@
 /** Parameters of the sharded store. */
-import { bandwidth, change, choice, count, delay, withChanges } from '../../../src/model/index.js';
+
+import { asFact, bandwidth, change, choice, count, delay, withChanges } from '../../../src/model/index.js';
+import { KEY_VALUE_APPLY_TIME, KEY_VALUE_TIME } from '../../kit/facts.js';
 import {
   FAILURE_TIMEOUT_CHANGES,
   HEARTBEAT_CHANGES,
@@ -47,16 +49,25 @@ const definitions = {
     { min: 1 },
   ),
   valueSize: shared.valueSize('1KiB', 'It includes the key'),
-  service: shared.serviceByOperation(
-    'exponential(100us)',
-    'The request occupies one core of the slot’s owner for this time',
+  service: asFact(
+    shared.serviceByOperation(
+      'exponential(100us)',
+      'The request occupies one core of the slot’s owner for this time',
+    ),
+    KEY_VALUE_TIME,
   ),
   servicePerItem: shared.servicePerItem(),
   cores: shared.cores(1),
-  applyTime: applyTime('0ms', 'Each replica other than the owner applies a write before it acknowledges it'),
-  moveService: delay(
-    'exponential(100us)',
-    'Service time for each chunk that a node sends or receives. Chunks wait in the same queue as requests',
+  applyTime: asFact(
+    applyTime('0ms', 'Each replica other than the owner applies a write before it acknowledges it'),
+    KEY_VALUE_APPLY_TIME,
+  ),
+  moveService: asFact(
+    delay(
+      'exponential(100us)',
+      'Service time for each chunk that a node sends or receives. Chunks wait in the same queue as requests',
+    ),
+    { ...KEY_VALUE_TIME, noun: 'service time of a chunk' },
   ),
   routing: choice(
     ['forward', 'redirect'],

@@ -1,6 +1,7 @@
 /** The parameters of a rollout. */
 
 import {
+  asFact,
   change,
   choice,
   type Duration,
@@ -140,7 +141,11 @@ const definitions = {
     ),
     Infinity,
   ),
-  propagation: delay('uniform(1s, 30s)', 'The time that a configuration takes to reach a node'),
+  propagation: asFact(delay('uniform(1s, 30s)', 'The time that a configuration takes to reach a node'), {
+    range: ['1s', '1min'],
+    source: 'An estimate of the mean, from a push to a poll every two minutes',
+    noun: 'propagation time',
+  }),
   progressDeadline: duration(
     '10min',
     'A release has stalled if no further node becomes available for this long, or if the gate has no data or too few requests for this long',

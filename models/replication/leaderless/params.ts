@@ -1,5 +1,7 @@
 /** Parameters of leaderless replication. */
+
 import {
+  asFact,
   change,
   choice,
   count,
@@ -11,6 +13,7 @@ import {
   ratio,
   withChanges,
 } from '../../../src/model/index.js';
+import { KEY_VALUE_APPLY_TIME } from '../../kit/facts.js';
 import { FASTER_DETECTION, IF_STATED, noChanges, shared } from '../../kit/params.js';
 import { applyTime } from '../../kit/replay.js';
 
@@ -107,7 +110,7 @@ const definitions = {
     'Every replica that is asked occupies one core for this time. The reads that precede a write count as `read`, and repairs as `write`',
   ),
   servicePerItem: shared.servicePerItem(),
-  applyTime: applyTime('0ms'),
+  applyTime: asFact(applyTime('0ms'), KEY_VALUE_APPLY_TIME),
   probeAfter: durations(
     'Delays between the acknowledgement of a write and a probe read of its key by the coordinator. The probes measure how soon writes become visible (t-visibility). Successive writes cycle through the delays',
   ),

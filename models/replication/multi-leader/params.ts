@@ -1,5 +1,7 @@
 /** Parameters of multi-leader replication. */
-import { change, choice, count, orNone, withChanges } from '../../../src/model/index.js';
+
+import { asFact, change, choice, count, orNone, withChanges } from '../../../src/model/index.js';
+import { KEY_VALUE_APPLY_TIME } from '../../kit/facts.js';
 import { noChanges, shared } from '../../kit/params.js';
 import { applyTime } from '../../kit/replay.js';
 
@@ -36,7 +38,7 @@ const definitions = {
   ),
   antiEntropy: orNone(shared.antiEntropy('1s', 'The peer is a neighbour in the topology'), Infinity),
   maxBatch: shared.maxBatch(100),
-  applyTime: applyTime('0ms'),
+  applyTime: asFact(applyTime('0ms'), KEY_VALUE_APPLY_TIME),
 } as const;
 
 export const params = withChanges(definitions, {

@@ -1,6 +1,7 @@
 /** The parameters of `streaming/log`. The defaults are those of Apache Kafka 4.0, unless a description says otherwise. */
 
 import {
+  asFact,
   bandwidth,
   change,
   choice,
@@ -81,13 +82,30 @@ const definitions = {
     'Time from an event to its publication. It is subtracted from the record’s timestamp, so records can be out of order in event time',
   ),
   recordSize: size('1KB', 'Size of a record'),
-  throughput: bandwidth(
-    '200MB/s',
-    'Rate at which one broker handles data. A record counts once at each replica, and once for each consumer that fetches it',
+  throughput: asFact(
+    bandwidth(
+      '200MB/s',
+      'Rate at which one broker handles data. A record counts once at each replica, and once for each consumer that fetches it',
+    ),
+    {
+      range: ['100MB/s', '1GB/s'],
+      source:
+        'An estimate, from a broker with a network volume or 1 Gbit/s to one with local NVMe disks and 10 Gbit/s',
+      seenIn: 'throughput',
+      noun: 'throughput',
+    },
   ),
-  batchCost: duration(
-    '20us',
-    'Time that a broker needs for each append or fetch, in addition to the time for the data',
+  batchCost: asFact(
+    duration(
+      '20us',
+      'Time that a broker needs for each append or fetch, in addition to the time for the data',
+    ),
+    {
+      range: ['10us', '100us'],
+      source: 'An estimate, for 10,000 to 100,000 small requests a second at one broker',
+      seenIn: 'throughput',
+      noun: 'time per batch',
+    },
   ),
   flushInterval: duration(
     '30s',

@@ -1,5 +1,6 @@
 /** The parameters of `streaming/processor`. */
 import {
+  asFact,
   change,
   choice,
   delay,
@@ -12,7 +13,12 @@ import { noChanges, shared } from '../../kit/params.js';
 
 const definitions = {
   upstream: shared.upstream('This is the log. The processor reads every partition of its first topic'),
-  perEvent: delay('20us', 'Time to process one event. Each node processes one event at a time'),
+  perEvent: asFact(delay('20us', 'Time to process one event. Each node processes one event at a time'), {
+    range: ['2us', '100us'],
+    source: 'An estimate, from state in memory to state on a local disk',
+    seenIn: 'task',
+    noun: 'time per event',
+  }),
   windowSize: duration('10s', 'Length of the tumbling windows, in event time'),
   watermarkDelay: duration(
     '1s',

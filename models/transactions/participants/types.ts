@@ -1,6 +1,7 @@
 /** Parameters, state and messages of the participants of sagas. */
 
 import {
+  asFact,
   type Context,
   change,
   choice,
@@ -13,6 +14,7 @@ import {
   ratio,
   withChanges,
 } from '../../../src/model/index.js';
+import { queryTimeAt } from '../../kit/facts.js';
 import type { Journal, JournalMessage } from '../../kit/journal.js';
 import { IF_STATED, noChanges, shared } from '../../kit/params.js';
 import { retryParams } from '../saga/events.js';
@@ -22,7 +24,10 @@ const unlimited = { unlimited: true };
 
 const definitions = {
   service: {
-    ...shared.serviceByOperation('1ms', 'It can be set separately for do, confirm, undo, release and read'),
+    ...asFact(
+      shared.serviceByOperation('1ms', 'It can be set separately for do, confirm, undo, release and read'),
+      queryTimeAt('servers'),
+    ),
     ownKeys: ['do', 'confirm', 'undo', 'release'],
   },
   threads: shared.threads('unlimited'),

@@ -1,6 +1,8 @@
 /** Parameters of the transactional store. */
-import { change, choice, withChanges } from '../../../src/model/index.js';
+
+import { asFact, change, choice, withChanges } from '../../../src/model/index.js';
 import { connectionParams } from '../../kit/capacity.js';
+import { KEY_VALUE_TIME } from '../../kit/facts.js';
 import { shared } from '../../kit/params.js';
 import { logParams } from '../../kit/replicated-log.js';
 import { lockParams } from '../../kit/transactions/params.js';
@@ -25,9 +27,12 @@ const definitions = {
     'It applies to snapshot-isolation and serializable-snapshot. With first-updater-wins, the second writer waits and then aborts, as in PostgreSQL. With first-committer-wins, the second transaction to commit aborts. With ignored, the second writer waits and then overwrites, as in MySQL’s REPEATABLE READ',
   ),
   replicas: shared.replicas(1, 'The replicas of a shard use Raft. The number of shards is count / replicas'),
-  service: shared.serviceByOperation(
-    'exponential(100us)',
-    'In a transaction, each `read` and each `write` occupies a core for this time, and so does announcing a `commit` to other shards',
+  service: asFact(
+    shared.serviceByOperation(
+      'exponential(100us)',
+      'In a transaction, each `read` and each `write` occupies a core for this time, and so does announcing a `commit` to other shards',
+    ),
+    KEY_VALUE_TIME,
   ),
   servicePerItem: shared.servicePerItem(),
   cores: shared.cores('unlimited'),

@@ -22,7 +22,8 @@ export const isFact = (each: Unstated): each is UnstatedFact => each.watch?.kind
  * @param value the default, as the scenario holds it
  */
 export function watchOfFact({ range, seenIn, noun }: Fact, kind: unknown, value: unknown): FactWatch {
-  const unit = kind === 'count' || kind === 'bandwidth' ? kind : 'duration';
+  // A structured fact is an amount of CPU, which is tested in whole cores.
+  const unit = kind === 'count' || kind === 'structured' ? 'count' : kind === 'bandwidth' ? kind : 'duration';
   const [low, high] = range.map((end) => {
     const read =
       unit === 'count' ? ({ ok: true, value: Number(end) } as const) : parseQuantity(unit, String(end));
@@ -68,6 +69,7 @@ function dataOf(fact: UnstatedFact, value: number, group: NodeGroup): unknown {
   if (isPool(fact)) return { kind: 'pool', size: value, queueLimit: Infinity, queueTimeout: Infinity };
   if (fact.path[0] === 'bandwidth') return { in: value, out: value };
   const data = fact.path.reduce((outer: object, key) => Reflect.get(outer, key), group);
+  if (typeof data === 'object' && 'written' in data) return { ...data, written: value, value };
   const own = distributionOf(data);
   if (own === undefined) return value;
   const scaled: Distribution =

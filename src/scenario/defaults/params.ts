@@ -87,7 +87,7 @@ export function unstatedParams(
     const watch = watchOf(param, spec);
     const hunt = inHunts[param];
     if ((watch ?? hunt) === undefined || isStated('nodes', name, 'params', param)) return [];
-    const text = String(paramTree(params[param]!, spec));
+    const text = String(paramTree(params[param]!, spec) ?? 'unlimited');
     const values = hunt !== undefined && { values: { ordinary: params[param], hunt } };
     return [{ section: 'nodes', group: name, path: ['params', param], text, ...values, watch }];
   });

@@ -23,7 +23,7 @@ const DISK = settings({
     noun: 'disk sync time',
     fact: {
       range: ['100us', '3ms'],
-      source: 'From a local NVMe disk to a network volume of SSDs',
+      source: 'An estimate, from a local NVMe disk to a network volume of SSDs',
       seenIn: 'disk sync',
     },
     compiles: true,
@@ -122,7 +122,8 @@ export const NODE = settings({
     ),
     fact: {
       range: ['1Gbps', '100Gbps'],
-      source: 'The baseline bandwidths of machines of Amazon EC2, from about 1 Gbit/s for two vCPUs',
+      source:
+        'The rounded baseline bandwidths of machines of Amazon EC2, from 0.78 Gbit/s for m6i.large with two vCPUs',
       seenIn: TRAFFIC_OF_NODES,
     },
     changes: [MORE_BANDWIDTH],
