@@ -22,7 +22,7 @@ nodes:
     model: service
     count: 4
     connections: { max: 8000, drain: 20s }
-    lifecycle: { preStop: 1s }
+    lifecycle: { start: 0s, preStop: 1s }
     params:
       cores: 1 # an event loop
       operations:

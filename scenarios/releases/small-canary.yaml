@@ -18,6 +18,7 @@ nodes:
     count: 20
     params: { operations: [ compute 20ms ] }
     versions: { v2: { errors: 0.5% } }
+    lifecycle: { start: 0s }
   prom:
     model: releases/monitoring
     params: { targets: api }

@@ -20,6 +20,7 @@ nodes:
     model: service
     count: 2
     params: { cores: 1, threads: 4, queueLimit: 20, operations: [ compute 20ms ] }
+    lifecycle: { start: 0s }
   hpa:
     model: scaling/autoscaler
     params: { group: api, min: 2, max: 6, target: 80%, schedule: [ { at: 5s, min: 6 } ] }

@@ -73,7 +73,7 @@ export function applyManifests(draft: Draft, found: Found): void {
       draft.set(
         ['nodes', group, 'lifecycle'],
         lifecycle,
-        'ready is the initial delay of the probes; the real start may take longer',
+        'ready is the initial delay of the probes; add the real start time as start, and subtract it from ready',
       );
     if (main.lifecycle?.preStop !== undefined && preStopSecondsOf(main) === undefined) {
       const text = 'has a preStop hook of unknown length, which is taken as 0 s.';

@@ -20,6 +20,7 @@ import { changesIn, type Ignored } from './changes.js';
 import type { ScenarioContext } from './context.js';
 import { withCorrections } from './corrections/index.js';
 import { withTimeoutsOf } from './defaults/apply.js';
+import { formerDefaultsOf } from './defaults/former.js';
 import { withOrdinaryDefaults } from './defaults/ordinary.js';
 import type { WarmUp } from './expression/warm-up.js';
 import { keywordsOf } from './family.js';
@@ -128,6 +129,7 @@ export function parseScenario(
       declaredPathIn(root, path, options),
     ),
     ignored,
+    former: formerDefaultsOf(text),
   };
   const expanded = expandStacks(context, current.root, options.models);
   const scenario = readScenario(context, expanded, options);

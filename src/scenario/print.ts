@@ -52,7 +52,7 @@ import { NOT_WITH_SCHEDULE } from './read/schedule.js';
 import { NOT_WITH_SCRIPT } from './read/script.js';
 import { NOT_WHEN_LISTENING } from './read/sessions.js';
 import { usedOperations } from './read/unsent.js';
-import { restartsAsPods, slotsOf } from './resized.js';
+import { slotsOf } from './resized.js';
 import type { NodeGroup, ParamSetting, Scenario } from './scenario.js';
 import { printBandwidth, printSizes, sizedOperations } from './sizes.js';
 import { withoutDefaultStart } from './time-of-day.js';
@@ -241,9 +241,10 @@ export function nodeTree(
       ),
     ),
     connections: group.connections && printUnlessEmpty(CONNECTIONS, group.connections),
+    // The default of `start` depends on the other groups, and on the release.
     lifecycle:
       group.lifecycle && changesSize
-        ? (printUnlessEmpty(LIFECYCLE, group.lifecycle) ?? (restartsAsPods(group) ? {} : undefined))
+        ? printSettings(LIFECYCLE, group.lifecycle, { start: printDistribution(group.lifecycle.start) })
         : undefined,
     bandwidth: group.bandwidth && printBandwidth(group.bandwidth),
     versions:

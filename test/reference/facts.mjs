@@ -1,6 +1,7 @@
 /** The reference page of facts, from their declarations. */
 import { builtinModels } from '../../dist/models/index.js';
 import { NODE } from '../../dist/src/scenario/keys/node.js';
+import { START_TIMES } from '../../dist/src/sim/deployments/lifecycle.js';
 import { code, plain, table } from './markdown.mjs';
 
 const cellsOf = ({ fact: { range, source }, default: ordinary = 'unlimited' }) => [
@@ -25,7 +26,11 @@ export function factsPage() {
     '## Keys of a node group',
     table(
       ['key', ...titles],
-      factsIn(NODE).map(([path, setting]) => [code(path), ...cellsOf(setting)]),
+      factsIn(NODE).flatMap(([path, setting]) =>
+        setting.fact === START_TIMES.pod.fact
+          ? Object.entries(START_TIMES).map(([kind, own]) => [`${code(path)} of a ${kind}`, ...cellsOf(own)])
+          : [[code(path), ...cellsOf(setting)]],
+      ),
     ),
     '## Parameters',
     table(

@@ -40,6 +40,7 @@ describe.for(FORMATS)('format %s', (format) => {
     ]);
     expect(stderr.includes(`written by Foretell ${writerOf(format)}`)).toBe(writerOf(format) !== version());
     expect(stderr).not.toContain('warning');
+    if (writerOf(format) === version()) expect(stderr).not.toContain('differs from the recorded one');
   });
 });
 

@@ -92,7 +92,7 @@ ${api('provision: 1min, start: 30s')}`,
     approximation: 'This product was not measured. All machines of a pool are alike.',
     snippet: `pool:
   model: scaling/machine
-  lifecycle: { provision: 2min }
+  lifecycle: { provision: 1min, start: 1min }
   params: { allocatableCpu: 4, allocatableMemory: 16Gi }
 pool-scaler:
   model: scaling/autoscaler

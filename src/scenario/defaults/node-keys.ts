@@ -4,10 +4,12 @@ import { printMemory } from '../../language/pod-quantity.js';
 import { printValue } from '../../language/print-settings.js';
 import { leavesOf, type Setting } from '../../language/setting.js';
 import type { Fact } from '../../model/facts.js';
+import { STARTS, startTimeOf } from '../../sim/deployments/lifecycle.js';
 import { THREADS } from '../../sim/pods/resources.js';
 import { TRAFFIC_OF_NODES } from '../../sim/world/wire/sizes.js';
 import { NODE } from '../keys/node.js';
 import { visible } from '../read/params.js';
+import { resizedBy } from '../resized.js';
 import type { NodeGroup, Scenario } from '../scenario.js';
 import { sizesIn } from '../sizes.js';
 import type { Models } from '../source.js';
@@ -27,10 +29,19 @@ export function unstatedNodeKeys(
       if (!(setting.fact ?? setting.evidence) || isStated('nodes', group.name, ...path)) return [];
       // Without sizes, a message takes no bandwidth.
       if (setting.fact?.seenIn === TRAFFIC_OF_NODES && !hasSizes) return [];
-      const own = setting.fact ? ofFact(setting, setting.fact, path, group) : ofWaitingMemory(group, models);
+      const fact = setting.fact?.seenIn === STARTS ? startFactOf(group, scenario, models) : setting.fact;
+      const own = fact ? ofFact(setting, fact, path, group) : ofWaitingMemory(group, models);
       return own ? [{ section: 'nodes', group: group.name, path, ...own }] : [];
     }),
   );
+}
+
+function startFactOf({ name, model }: NodeGroup, { nodes }: Scenario, models: Models): Fact {
+  const isOnDemand = nodes.some((each) => {
+    const resized = resizedBy(models.get(each.model), each.params);
+    return resized?.group === name && resized.isOnDemand;
+  });
+  return startTimeOf(models.get(model), isOnDemand).fact;
 }
 
 type Described = Pick<Unstated, 'text' | 'watch'>;

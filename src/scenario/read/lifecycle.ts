@@ -1,14 +1,15 @@
 /** Reads the key `lifecycle` of a node group, and checks the groups that change size. */
 
-import type { Section } from '../../language/read-settings.js';
-import { createParseContext, join, plain, quoted } from '../../language/section.js';
+import { defaultOf, type Section } from '../../language/read-settings.js';
+import { createParseContext, isNull, join, plain, quoted } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import { hostsNodes, resizes, scalable } from '../../model/control-plane.js';
 import { consumerParamsOf } from '../../model/extensions.js';
 import type { Group, Groups } from '../../sim/declared-groups.js';
-import type { LIFECYCLE, Lifecycle } from '../../sim/deployments/lifecycle.js';
+import { LIFECYCLE, type Lifecycle, startTimeOf } from '../../sim/deployments/lifecycle.js';
 import { groupsNamed } from '../called-groups.js';
 import type { ScenarioContext } from '../context.js';
+import { formerValue } from '../defaults/former.js';
 import type { NODE } from '../keys/node.js';
 import { resizedBy, slotsOf } from '../resized.js';
 import { reportNoEffect } from './no-effect.js';
@@ -179,7 +180,15 @@ export function readLifecycle(
       hint: 'one rollout can release several versions, one after another',
     });
   checkOnDemand(context, { entry, section, path }, read, groups);
-  return read.complete;
+  const start = read.node('start');
+  if (start !== undefined && !isNull(start)) return read.complete;
+  return read.complete && { ...read.complete, start: defaultStart(context, groups.get(entry.key)!) };
+}
+
+function defaultStart({ former }: ScenarioContext, { model, resizers = [] }: Group): Lifecycle['start'] {
+  const isOnDemand = resizers.some((each) => each.isOnDemand);
+  const text = formerValue(former, model!.name, 'lifecycle.start') ?? startTimeOf(model, isOnDemand).default;
+  return defaultOf({ ...LIFECYCLE.start, default: text }) as Lifecycle['start'];
 }
 
 /** A model that starts instances on demand addresses them itself, and must be the only one that resizes the group. */

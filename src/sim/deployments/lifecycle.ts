@@ -2,6 +2,8 @@
 import { distribution } from '../../language/distributions/setting.js';
 import { settings, type ValuesOf } from '../../language/setting.js';
 import { change } from '../../model/change.js';
+import { hostsNodes } from '../../model/control-plane.js';
+import type { AnyModel } from '../../model/model.js';
 
 const delay = (doc: string) =>
   ({ ...distribution('duration', doc), default: '0s', changes: [change.work()], compiles: true }) as const;
@@ -19,6 +21,40 @@ const cpu = (when: string, effect: string) =>
 /** The name under which a run counts the starts of nodes. */
 export const STARTS = 'starts';
 
+/** The default and the range of `start`, for each kind of node. */
+export const START_TIMES = {
+  pod: {
+    default: '30s',
+    fact: {
+      range: ['1s', '2min'],
+      source: 'An estimate, from a small program in a container to a large Java service',
+      seenIn: STARTS,
+    },
+  },
+  function: {
+    default: '300ms',
+    fact: {
+      range: ['100ms', '2s'],
+      source:
+        'An estimate. The manual of AWS Lambda gives less than 100 ms to more than 1 s for a cold start',
+      seenIn: STARTS,
+    },
+  },
+  machine: {
+    default: '1min',
+    fact: {
+      range: ['30s', '4min'],
+      source:
+        'An estimate. The FAQ of the Kubernetes cluster autoscaler gives 3 to 4 min until a new machine of Google Compute Engine takes pods',
+      seenIn: STARTS,
+    },
+  },
+} as const;
+
+/** @param isOnDemand whether a model starts the nodes of the group for its requests */
+export const startTimeOf = (model: AnyModel | undefined, isOnDemand: boolean) =>
+  START_TIMES[hostsNodes.of(model) ? 'machine' : isOnDemand ? 'function' : 'pod'];
+
 const WHILE_WARMING = { warmUp: { above: 0 } };
 
 export const LIFECYCLE = settings({
@@ -31,14 +67,10 @@ export const LIFECYCLE = settings({
   provision: delay('The time until a new node begins to start, for example to pull its image.'),
   start: {
     ...delay(
-      'The time that a node takes for its startup, or to restart after it ran out of memory or crashed by a defect. For a function, this is the cold start.',
+      `The time that a node takes for its startup, or to restart after it ran out of memory or crashed by a defect. It is added to \`provision\` and \`ready\`. For a function, this is the cold start, and the default is ${START_TIMES.function.default}. For a machine, it is the boot, and the default is ${START_TIMES.machine.default}.`,
     ),
+    ...START_TIMES.pod,
     noun: 'start time',
-    fact: {
-      range: ['1s', '2min'],
-      source: 'From a small program in a container to a large Java service',
-      seenIn: STARTS,
-    },
   },
   ready: delay('The time from the start or restart of a node until it passes its readiness check.'),
   warmUp: {

@@ -17,7 +17,7 @@ nodes:
     model: service
     count: 2
     params: { operations: { connect: [ compute 2ms, wait 3min ], ping: [ compute 1ms ] } }
-    lifecycle: { preStop: 2s, gracePeriod: 5s }
+    lifecycle: { start: 0s, preStop: 2s, gracePeriod: 5s }
     versions: { v2: {} }
   deploy: { model: releases/rollout, params: { group: gateway, version: v2, at: 10s } }
 clients:

@@ -11,7 +11,7 @@ const pool = (params: object, count = 1) => ({ model: 'scaling/machine', count, 
 const pods = (count: number, requests: object, params: object = {}) => ({
   ...service(params),
   count,
-  lifecycle: { machines: 'pool', preStop: '0s', discovery: '0s' },
+  lifecycle: { machines: 'pool', start: '0s', preStop: '0s', discovery: '0s' },
   resources: { requests },
 });
 
@@ -65,7 +65,7 @@ describe('packing', () => {
       },
       nodes: {
         small: pods(3, { cpu: 1 }),
-        pool: { ...pool({ allocatableCpu: 4 }, 2), lifecycle: { provision: '10s' } },
+        pool: { ...pool({ allocatableCpu: 4 }, 2), lifecycle: { provision: '10s', start: '0s' } },
         grower: { model: 'scaling/autoscaler', params: grower },
       },
     });
@@ -151,7 +151,10 @@ test('the CPU of the warm-up counts once under the quota, so that a limit prolon
   const busyWith = (warmUpCpu: string) => {
     const { record } = run({
       duration: '10s',
-      api: { resources: { limits: { cpu: '500m' } }, lifecycle: { warmUp: '2s', warmUpCpu, slowdown: 2 } },
+      api: {
+        resources: { limits: { cpu: '500m' } },
+        lifecycle: { start: '0s', warmUp: '2s', warmUpCpu, slowdown: 2 },
+      },
       scaler: { schedule: [{ at: '1s', min: 2 }] },
     });
     const throttled = record.measures.find(({ key }) => key === 'throttled')?.values ?? [];

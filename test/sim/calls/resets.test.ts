@@ -72,7 +72,7 @@ describe('the caller waits for its timeout', () => {
   });
 
   const hosted = {
-    api: { ...API, lifecycle: { machines: 'pool', discovery: '200ms' } },
+    api: { ...API, lifecycle: { machines: 'pool', start: '0s', discovery: '200ms' } },
     pool: { model: 'scaling/machine' },
   };
   const controller = { model: 'scaling/node-controller', params: { machines: 'pool' } };

@@ -1,0 +1,34 @@
+/** The defaults that have changed since a release. A replay file keeps those of the release that wrote it. */
+
+/** Finds the digest in a replay file, and the version that wrote it. */
+export const DIGEST_LINE = /^# digest ([0-9a-f]{16})\b(?: with foretell ([\w.+-]+))?/m;
+
+export interface FormerDefault {
+  /** The last release that had the value. */
+  readonly until: string;
+  /** The path below a node group. */
+  readonly key: string;
+  /** The models that had the value. The default is all of them. */
+  readonly models?: readonly string[];
+  readonly value: string;
+}
+
+/** The oldest come first. New replay files state these keys. */
+export const FORMER_DEFAULTS: readonly FormerDefault[] = [
+  { until: '0.5.0', key: 'lifecycle.start', value: '0s' },
+];
+
+/** The former defaults that apply to the text of a scenario file. Only a replay file has any. */
+export function formerDefaultsOf(text: string): readonly FormerDefault[] {
+  const [digestLine, , version = '0'] = DIGEST_LINE.exec(text) ?? [];
+  if (digestLine === undefined) return [];
+  return FORMER_DEFAULTS.filter(({ until }) => version.localeCompare(until, 'en', { numeric: true }) <= 0);
+}
+
+/** The value of a key among `defaults`, in the notation of scenario files. */
+export const formerValue = (
+  defaults: readonly FormerDefault[] = [],
+  model: string,
+  key: string,
+): string | undefined =>
+  defaults.find((each) => each.key === key && (each.models?.includes(model) ?? true))?.value;
