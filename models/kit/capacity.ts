@@ -6,6 +6,7 @@
  */
 
 import {
+  asFact,
   type Context,
   change,
   costsPerItem,
@@ -19,6 +20,7 @@ import {
   withChanges,
 } from '../../src/model/index.js';
 import { itemsIn, readsFromDisk } from './engine/store.js';
+import { KEY_VALUE_TIME } from './facts.js';
 import { SHORTER_QUEUE, shared } from './params.js';
 
 /** The connection limit of a node, and the queue in front of it. */
@@ -46,13 +48,16 @@ export const connectionParams = (
   );
 
 const definitions = {
-  service: shared.serviceByOperation('0ms', 'The request occupies one core for this time'),
+  service: asFact(
+    shared.serviceByOperation('100us', 'The request occupies one core for this time'),
+    KEY_VALUE_TIME,
+  ),
   servicePerItem: shared.servicePerItem(),
   cores: shared.cores('unlimited'),
   ...connectionParams('unlimited', 'unlimited'),
 };
 
-/** The parameters of a store whose requests take no processor time by default. */
+/** The parameters of a key-value store, whose cores and connections are unlimited by default. */
 export const capacityParams = withChanges(definitions, {
   service: change.work(),
   servicePerItem: change.work(),
@@ -185,7 +190,7 @@ export function withCapacity<T extends ModelTypes>(
   return { ...withCapacityParams(store), on: { ...store.on, request, admitted, served } } as Model<T>;
 }
 
-/** Whether requests need no connection, processor time or storage engine, as with the default parameters. */
+/** Whether requests need no connection, processor time or storage engine. */
 export const hasNoLimits = ({ params }: Ctx): boolean =>
   params.maxConnections === Infinity && hasNoServiceTime(params) && params.engine === undefined;
 

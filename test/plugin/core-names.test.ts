@@ -16,6 +16,7 @@ const OTHER_MEANINGS: Readonly<Record<string, string>> = {
   'src/import/manifests.ts': 'the text of the scenario that the import writes',
   'src/import/placeholder.ts': 'the text of the scenario that the import writes',
   'src/import/policies.ts': 'the text of the scenario that the import writes',
+  'src/scenario/defaults/former.ts': 'the record of the defaults of past releases',
   'src/model/policy.ts': 'the balancing algorithm in-order',
   'src/sim/calls/balance.ts': 'the balancing algorithm in-order',
   'src/sim/compiled/route.ts': 'the balancing algorithm in-order',

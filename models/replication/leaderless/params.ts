@@ -13,7 +13,7 @@ import {
   ratio,
   withChanges,
 } from '../../../src/model/index.js';
-import { KEY_VALUE_APPLY_TIME } from '../../kit/facts.js';
+import { KEY_VALUE_APPLY_TIME, KEY_VALUE_TIME } from '../../kit/facts.js';
 import { FASTER_DETECTION, IF_STATED, noChanges, shared } from '../../kit/params.js';
 import { applyTime } from '../../kit/replay.js';
 
@@ -105,9 +105,12 @@ const definitions = {
     '0s',
     'Time from executing a read until the replica sends its response (S in the WARS model)',
   ),
-  service: shared.serviceByOperation(
-    '0ms',
-    'Every replica that is asked occupies one core for this time. The reads that precede a write count as `read`, and repairs as `write`',
+  service: asFact(
+    shared.serviceByOperation(
+      '100us',
+      'Every replica that is asked occupies one core for this time. The reads that precede a write count as `read`, and repairs as `write`',
+    ),
+    KEY_VALUE_TIME,
   ),
   servicePerItem: shared.servicePerItem(),
   applyTime: asFact(applyTime('0ms'), KEY_VALUE_APPLY_TIME),

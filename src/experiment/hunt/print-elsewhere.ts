@@ -2,6 +2,7 @@
 
 import type { AnyModel } from '../../model/model.js';
 import type { ParamSpec } from '../../model/params.js';
+import { FORMER_DEFAULTS, formerValue } from '../../scenario/defaults/former.js';
 import { printScenario } from '../../scenario/print.js';
 import { defaultSettings, visible } from '../../scenario/read/params.js';
 import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
@@ -35,13 +36,16 @@ export function printElsewhere(
   );
 }
 
-/** Omits parameters that have their default values, unless a preset or a derived default would replace them. */
+/** Omits parameters that have their default values, unless a preset, a derived default or a former default would replace them. */
 function statedParams(group: NodeGroup, models: Models): NodeGroup['params'] {
   const model = models.get(group.model)!;
   const names = changedParams(group, defaultSettings(model));
   const preset = model.like?.[String(group.params.like)] ?? {};
   const isDerived = (spec: ParamSpec) =>
     spec.kind === 'duration' ? spec.derive?.(visible(group.params)) !== undefined : 'derive' in spec;
-  const isKept = (name: string) => names.includes(name) || name in preset || isDerived(model.params[name]);
+  const hasChanged = (name: string) =>
+    formerValue(FORMER_DEFAULTS, model.name, `params.${name}`) !== undefined;
+  const isKept = (name: string) =>
+    names.includes(name) || name in preset || hasChanged(name) || isDerived(model.params[name]);
   return Object.fromEntries(Object.entries(group.params).filter(([name]) => isKept(name)));
 }

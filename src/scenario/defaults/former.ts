@@ -16,6 +16,22 @@ export interface FormerDefault {
 /** The oldest come first. New replay files state these keys. */
 export const FORMER_DEFAULTS: readonly FormerDefault[] = [
   { until: '0.5.0', key: 'lifecycle.start', value: '0s' },
+  {
+    until: '0.5.0',
+    key: 'params.service',
+    models: [
+      'consensus/raft',
+      'consensus/paxos',
+      'consensus/vr',
+      'consensus/zab',
+      'replication/leader-follower',
+      'replication/chain',
+      'replication/multi-leader',
+      'replication/leaderless',
+      'messaging/read-model',
+    ],
+    value: '0ms',
+  },
 ];
 
 /** The former defaults that apply to the text of a scenario file. Only a replay file has any. */

@@ -36,6 +36,7 @@ import type { StructuredSpec } from '../../model/structured.js';
 import { type Group, type Groups, namesOf } from '../../sim/declared-groups.js';
 import { unusedParams } from '../applies-when.js';
 import type { ScenarioContext } from '../context.js';
+import { formerValue } from '../defaults/former.js';
 import { fractionalCoresHint, resourceHint } from '../pods/resource-hints.js';
 import type { ParamSetting } from '../scenario.js';
 import { afterReset, isTolerated, reportNoEffect, tolerate } from './no-effect.js';
@@ -91,7 +92,13 @@ export function readParams(
     const stated = value === undefined || isNull(value) ? undefined : value;
     const setting =
       stated === undefined
-        ? defaultOf(param, context, groups, defaults?.[name] as Json | undefined)
+        ? defaultOf(
+            param,
+            context,
+            groups,
+            formerValue(context.former, model.name, `params.${name}`) ??
+              (defaults?.[name] as Json | undefined),
+          )
         : param.kind === 'structured'
           ? readStructured(param, stated, join(path, name), {
               context,
@@ -252,6 +259,8 @@ function defaultOf(
   instead?: Json,
 ): ParamSetting | undefined {
   if (spec.kind === 'structured') return NO_STRUCTURE;
+  if (spec.kind === 'delays' && typeof instead === 'string')
+    return defaultSection({ ...spec, default: instead }, outside);
   if (isSection(spec)) return defaultSection(spec, outside);
   const setting = settingOf(spec, instead ?? spec.default, outside, groups);
   return setting.ok ? setting.value : undefined;
