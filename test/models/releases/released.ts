@@ -66,7 +66,7 @@ export const apiOf = (
 ) => ({
   model: 'service',
   count,
-  lifecycle,
+  lifecycle: { start: '0s', ...lifecycle },
   versions,
   params: { operations },
 });

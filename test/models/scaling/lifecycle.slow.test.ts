@@ -60,7 +60,7 @@ const onMachines = (nodes: object): Scaled => ({
   api: { lifecycle: { machines: 'pool', start: '2s' } },
   scaler: { schedule: [{ at: '10s', min: 5 }] },
   nodes: {
-    pool: { model: 'scaling/machine', lifecycle: { provision: '20s' }, params: { maxPods: 3 } },
+    pool: { model: 'scaling/machine', lifecycle: { provision: '20s', start: '0s' }, params: { maxPods: 3 } },
     ...nodes,
   },
 });

@@ -4,7 +4,8 @@ import { S } from '../../support/scenario.js';
 
 export interface Scaled {
   readonly duration?: string;
-  readonly api?: object;
+  /** Its nodes start at once, unless it has a `lifecycle` with `start`. */
+  readonly api?: { readonly lifecycle?: object; readonly [key: string]: unknown };
   /** Parameters of the autoscaler. By default it decides every second, on fresh metrics and without memory. */
   readonly scaler: object;
   readonly nodes?: object;
@@ -18,7 +19,11 @@ export const textOf = ({ duration = '60s', api, scaler, nodes, users, more }: Sc
   JSON.stringify({
     duration,
     nodes: {
-      api: { ...service({ operations: 'wait 100ms' }), ...api },
+      api: {
+        ...service({ operations: 'wait 100ms' }),
+        ...api,
+        lifecycle: { start: '0s', ...api?.lifecycle },
+      },
       scaler: {
         model: 'scaling/autoscaler',
         params: { group: 'api', decisionInterval: '1s', window: '1s', delay: '0s', ...scaler },

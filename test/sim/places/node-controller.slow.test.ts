@@ -48,7 +48,7 @@ duration: 600s
 regions: { us: { zones: 3 } }
 nodes:
   pool: { model: scaling/machine, count: ${3 * size} }
-  api: { model: service, count: ${3 * size}, lifecycle: { machines: pool }, params: { operations: [wait 1ms] } }
+  api: { model: service, count: ${3 * size}, lifecycle: { machines: pool, start: 0s }, params: { operations: [wait 1ms] } }
   controller: { model: scaling/node-controller, params: { machines: pool } }
   ${more}
 clients:
