@@ -1,6 +1,8 @@
 /** Parameters of the transactional store. */
-import { change, choice, withChanges } from '../../../src/model/index.js';
+
+import { asFact, change, choice, withChanges } from '../../../src/model/index.js';
 import { connectionParams } from '../../kit/capacity.js';
+import { KEY_VALUE_TIME } from '../../kit/facts.js';
 import { shared } from '../../kit/params.js';
 import { logParams } from '../../kit/replicated-log.js';
 import { lockParams } from '../../kit/transactions/params.js';
@@ -26,9 +28,12 @@ const definitions = {
   ),
   replicas: shared.replicas(1, 'The replicas of a shard use Raft. The number of shards is count / replicas'),
   zoneAware: shared.zoneAware(),
-  service: shared.serviceByOperation(
-    'exponential(100us)',
-    'In a transaction, each `read` and each `write` occupies a core for this time, and so does announcing a `commit` to other shards',
+  service: asFact(
+    shared.serviceByOperation(
+      'exponential(100us)',
+      'In a transaction, each `read` and each `write` occupies a core for this time, and so does announcing a `commit` to other shards',
+    ),
+    KEY_VALUE_TIME,
   ),
   servicePerItem: shared.servicePerItem(),
   cores: shared.cores('unlimited'),
