@@ -37,6 +37,8 @@ export function reasonText(reason: Reason): string {
       return `${reasonFact(reason)}. A message goes to the sessions that have the key of its request, so check the keys of both client groups`;
     case 'blocked job':
       return `${reasonFact(reason)}, so its effect was not tested (${seedList(reason.seeds)}). Increase duration, or let the job wait longer at each attempt`;
+    case 'unmeasured clients':
+      return `${reasonFact(reason)}, because none began between the end of the warm-up and the end of the run. Shorten warmUp, or lengthen duration`;
     case 'pending':
       return pendingText(reason);
     case 'overcommitted':
@@ -88,6 +90,8 @@ export function reasonFact(reason: Reason): string {
       return `no message that the operation ${reason.operation} of ${reason.group} pushed had a receiver among the sessions of ${reason.sessions}`;
     case 'blocked job':
       return `the job "${reason.fault}" never got ${reason.waitsFor}`;
+    case 'unmeasured clients':
+      return `no operation of ${reason.clients.join(', ')} was measured`;
     default:
       return reasonText(reason);
   }

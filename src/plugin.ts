@@ -53,8 +53,10 @@ export { defineDataset, defineFamily, defineKeyword } from './scenario/family.js
 export type { ParamSetting } from './scenario/node-group.js';
 export type {
   DatasetRun,
+  EffectCheck,
   Family,
   FamilyChart,
+  IneffectiveSetting,
   InitialState,
   NodeGroup,
   Pilot,

@@ -11,6 +11,7 @@ import { products } from './plugin/products.js';
 import { respond } from './plugin/respond.js';
 import { staleReads } from './plugin/stale-reads.js';
 import { stampedes } from './plugin/stampedes.js';
+import { unreadCaches } from './plugin/unread.js';
 import { warmStart } from './plugin/warm-start.js';
 import { cacheWarnings } from './plugin/warnings.js';
 import { redis } from './redis.js';
@@ -23,6 +24,7 @@ export const caching = defineFamily({
   preparations: [warmStart],
   faults: [respond],
   explanations: [staleReads],
+  ineffective: [unreadCaches],
   warnings: [cacheWarnings],
   sweepCharts: [stampedes, hitRatio, cacheByVariant],
   products,

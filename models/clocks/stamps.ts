@@ -4,16 +4,17 @@
  * Each request is a write. The node timestamps it, waits if the clock requires it, responds, and notifies a random peer.
  * Receiving a notification is also an event. Some pairs of events are therefore causally related, and others are concurrent.
  */
-import type {
-  AnyModel,
-  Instant,
-  Model,
-  Monitor,
-  MonitoredGroup,
-  NodeId,
-  RecordMeasure,
-  Request,
-  Violation,
+import {
+  type AnyModel,
+  type Instant,
+  type Model,
+  type Monitor,
+  type MonitoredGroup,
+  type NodeId,
+  type RecordMeasure,
+  type Request,
+  type Violation,
+  worksAlone,
 } from '../../src/model/index.js';
 import {
   bytesOf,
@@ -40,6 +41,7 @@ export const stampsWith = (clockOf: ClockOf): Model<Stamps> => ({
     'Lamport, CACM 21(7), 1978; Mattern 1989; Kulkarni et al., OPODIS 2014; Corbett et al. (Spanner), OSDI 2012, §3 and §4.1.2',
   leavesOut: 'Clock synchronisation. The scenario sets the error and uncertainty of each clock.',
   params,
+  traits: [worksAlone(true)],
   callees: [],
   measures,
   rules: RULES,

@@ -12,7 +12,7 @@ import { products } from './plugin/products.js';
 import { fenced, mutualExclusion } from './plugin/safety.js';
 import { shortLeaseWarnings } from './plugin/short-lease.js';
 import { detectorsChart, failovers } from './plugin/sweep-charts.js';
-import { unfencedWarnings } from './plugin/unfenced.js';
+import { unfencedStores } from './plugin/unfenced.js';
 import { withLock } from './plugin/with-lock.js';
 import { swim } from './swim.js';
 
@@ -24,6 +24,7 @@ export const coordination = defineFamily({
   steps: [withLock, ifLeader],
   observers: [lockHistory, lockTimes, leadership],
   expectations: [mutualExclusion, fenced],
-  warnings: [unfencedWarnings, shortLeaseWarnings],
+  ineffective: [unfencedStores],
+  warnings: [shortLeaseWarnings],
   products,
 });

@@ -8,6 +8,7 @@ import {
   type NodeId,
   type Request,
   withChanges,
+  worksAlone,
 } from '../../src/model/index.js';
 import { type Heartbeats, recordHeartbeat, silenceAt } from '../kit/failure-detectors.js';
 import { FAILURE_TIMEOUT_CHANGES, shared } from '../kit/params.js';
@@ -66,6 +67,7 @@ export const heartbeats: Model<Types> = {
   operations: { read: 'Returns the number of members that the node considers alive.' },
   countMax: 200,
   params,
+  traits: [worksAlone(true)],
   appliesWhen: { nodeTimeout: { detector: ['timeout'] }, phiThreshold: { detector: ['phi'] } },
   checkParams: ({ detector, heartbeat, nodeTimeout }) => [
     heartbeat <= 0 && { param: 'heartbeat', problem: 'more than 0' },

@@ -3,7 +3,7 @@
 import { defineFamily } from '../../src/plugin.js';
 import { databaseLowering } from './compiled/database.js';
 import { database } from './database.js';
-import { gentlerMigration, migrate, migrationWarnings } from './plugin/migrate.js';
+import { gentlerMigration, migrate, unstartedMigrations } from './plugin/migrate.js';
 import { noRows } from './plugin/no-rows.js';
 import { products } from './plugin/products.js';
 import { localPrimary, recoverTable } from './plugin/proposals.js';
@@ -22,5 +22,6 @@ export const databases = defineFamily({
   products,
   proposals: [localPrimary, recoverTable, gentlerMigration],
   doubts: [youngCopy],
-  warnings: [shortLogWarnings, migrationWarnings],
+  ineffective: [unstartedMigrations],
+  warnings: [shortLogWarnings],
 });

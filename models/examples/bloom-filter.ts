@@ -1,5 +1,14 @@
 /** Removes duplicate keys with the Bloom filter of the kit, and compares its answers with an exact set. */
-import { change, count, type Model, type Request, ratio, share, withChanges } from '../../src/model/index.js';
+import {
+  change,
+  count,
+  type Model,
+  type Request,
+  ratio,
+  share,
+  withChanges,
+  worksAlone,
+} from '../../src/model/index.js';
 import { bloom, hashOf } from '../kit/index.js';
 
 const definitions = {
@@ -29,6 +38,7 @@ export const bloomFilter: Model<BloomFilter> = {
   source: 'Bloom, Space/Time Trade-offs in Hash Coding with Allowable Errors, CACM 13(7), 1970',
   leavesOut: 'The time of a lookup, and persistence. Each node has its own filter, which a crash empties.',
   params,
+  traits: [worksAlone(true)],
   callees: [],
   checkParams: ({ falsePositives }) => [
     (falsePositives === 0 || falsePositives >= 1) && {

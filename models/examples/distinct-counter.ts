@@ -7,6 +7,7 @@ import {
   type Model,
   type Request,
   withChanges,
+  worksAlone,
 } from '../../src/model/index.js';
 import { hashOf, hyperLogLog } from '../kit/index.js';
 
@@ -42,6 +43,7 @@ export const distinctCounter: Model<DistinctCounter> = {
   leavesOut:
     'The time of an update, sparse encodings, bias correction, and merging the sketches of several nodes.',
   params,
+  traits: [worksAlone(true)],
   callees: [],
   checkParams: ({ window }) => [window === 0 && { param: 'window', problem: 'more than 0s' }],
   measures: { 'error-percent': count('absolute error of the estimate, in percent of the exact count') },

@@ -11,6 +11,7 @@ import {
   type NodeId,
   type Request,
   withChanges,
+  worksAlone,
 } from '../../src/model/index.js';
 
 const definitions = {
@@ -44,6 +45,7 @@ export const gossip: Model<Gossip> = {
   source: 'Demers et al., Epidemic Algorithms for Replicated Database Maintenance, PODC 1987, §1.3',
   leavesOut: 'Membership changes. The set of nodes is fixed, and every node knows it.',
   params,
+  traits: [worksAlone(true)],
   init(_durable, ctx) {
     ctx.setTimer({ kind: 'round' }, ctx.params.interval());
     return { version: 0 };

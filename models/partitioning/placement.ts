@@ -5,7 +5,13 @@
  * No virtual time passes: everything is measured at the start. Members and keys are random in each run, so that runs
  * over several seeds give confidence intervals. A request returns the owner of its key.
  */
-import type { Model, Monitor, MonitoredGroup, NodeId } from '../../src/model/index.js';
+import {
+  type Model,
+  type Monitor,
+  type MonitoredGroup,
+  type NodeId,
+  worksAlone,
+} from '../../src/model/index.js';
 import {
   algorithmOf,
   keyOf,
@@ -35,6 +41,7 @@ export const placement: Model<Placement> = {
     'Time, key popularity, zones, and weights (except for one member that doubles its weight). See also foretell partition.',
   countMax: 100,
   params,
+  traits: [worksAlone(true)],
   callees: [],
   measures,
   rules: RULES,

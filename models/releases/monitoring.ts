@@ -6,6 +6,7 @@ import {
   type Model,
   type Request,
   share,
+  worksAlone,
 } from '../../src/model/index.js';
 import { alertEvents } from './channels.js';
 import { type Alert, bucketsOf, checkParams, MONITORING, params } from './monitoring/params.js';
@@ -53,6 +54,7 @@ export const monitoring: Model<Monitoring> = {
   },
   countMax: 1,
   params,
+  traits: [worksAlone(true)],
   checkParams,
   measures,
   callees: [],

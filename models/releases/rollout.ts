@@ -6,6 +6,7 @@ import {
   type Model,
   resizes,
   SECOND,
+  worksAlone,
 } from '../../src/model/index.js';
 import { structuredIn } from '../kit/structured.js';
 import { versionCounts } from './channels.js';
@@ -33,6 +34,7 @@ export const rollout: Model<Rollout> = {
   checkParams,
   measures,
   traits: [
+    worksAlone(true),
     followsPlan((params) => ({
       name: 'release',
       starts: structuredIn<Instant[]>({ params }, 'at') ?? FIRST_RELEASE,

@@ -12,6 +12,7 @@ import {
   type Process,
   type Request,
   resizes,
+  worksAlone,
 } from '../../src/model/index.js';
 import {
   checkParams,
@@ -121,8 +122,9 @@ function nextSize(state: Deciding, samples: readonly Sample[], ctx: Ctx): number
       : sample.value === undefined
         ? undefined
         : { kind: target.isPerNode ? 'average' : 'value', value: sample.value * scale };
-    const size =
-      reading && recommend(reading, goal, counts, signal.kind === 'machines' ? 0 : params.tolerance);
+    const toleranceOf = (direction: 'up' | 'down') =>
+      plan.behavior?.[direction].tolerance ?? (signal.kind === 'machines' ? 0 : params.tolerance);
+    const size = reading && recommend(reading, goal, counts, toleranceOf('up'), toleranceOf('down'));
     // KEDA asks for no more consumers than there are partitions, because the others would be idle.
     return size && params.like === KEDA ? Math.min(size, sample.partitions ?? size) : size;
   };
@@ -239,6 +241,7 @@ export const autoscaler: Model<Autoscaler> = {
   follows: ['group'],
   callees: [],
   traits: [
+    worksAlone(true),
     defaultRules({ events: ({ spec }) => ({ max: !spec && CAPPED }) }),
     resizes((given, groupOf) => {
       const own = given as Params;

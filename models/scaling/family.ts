@@ -8,7 +8,7 @@ import { machine } from './machine.js';
 import { nodeController } from './node-controller.js';
 import { products } from './plugin/products.js';
 import { furtherMetrics, higherBounds } from './plugin/proposals.js';
-import { scalingWarnings } from './plugin/warnings.js';
+import { unreachedMetrics, zeroMetric } from './plugin/zero-metric.js';
 
 export const scaling = defineFamily({
   name: 'scaling',
@@ -16,5 +16,6 @@ export const scaling = defineFamily({
   lowerings: [autoscalerLowering],
   products,
   proposals: [furtherMetrics, higherBounds],
-  warnings: [scalingWarnings],
+  doubts: [zeroMetric],
+  ineffective: [unreachedMetrics],
 });

@@ -8,6 +8,7 @@ import {
   scalable,
   structured,
   withChanges,
+  worksAlone,
 } from '../../src/model/index.js';
 import { IF_STATED } from '../kit/params.js';
 
@@ -51,6 +52,7 @@ export const machine = defineModel({
   params,
   callees: [],
   traits: [
+    worksAlone(true),
     scalable(true),
     hostsNodes((given) => {
       const {

@@ -10,6 +10,7 @@ import {
   resizes,
   SECOND,
   withChanges,
+  worksAlone,
 } from '../../src/model/index.js';
 import { isSilent } from '../kit/failure-detectors.js';
 import { FASTER_DETECTION, shared } from '../kit/params.js';
@@ -55,6 +56,7 @@ export const nodeController: Model<Controller> = {
   follows: ['machines'],
   callees: [],
   traits: [
+    worksAlone(true),
     resizes((_, groupOf) => {
       const group = groupOf('machines');
       return group === undefined ? undefined : { group, max: 1 };

@@ -33,6 +33,7 @@ import {
   type Params,
   params,
   recordOperations,
+  subscription,
 } from './consumer/params.js';
 import { held, pendingFrom, skipped, subscriptionAt, subscriptionOf, TICK } from './consumer/subscription.js';
 import { initProducers } from './consumer/transaction.js';
@@ -134,6 +135,7 @@ export const consumer: Model<Consumer> = {
     scalable(true),
     startsOperations((p) => recordOperations(p as Params)),
     pullsFrom('log'),
+    subscription,
     deliveryLimit,
     puller<State>((members, nodes) => {
       const group = subscriptionAt(members);

@@ -16,7 +16,7 @@ export const streaming = defineFamily({
   models: [log, consumer, projection, processor],
   expectations: [exactWindows],
   proposals: [morePartitions, promptRelay, useTransactions, shorterTransactions],
-  warnings: [ineffectiveTransactions],
+  ineffective: [ineffectiveTransactions],
   observers: [windowResults],
   lowerings: [logLowering, consumerLowering],
   products,

@@ -13,6 +13,6 @@ export const traffic = defineFamily({
   name: 'traffic',
   models: [loadBalancer, gateway, limiterStore],
   lowerings: [balancerLowering, gatewayLowering],
-  warnings: [failingChecks],
+  ineffective: [failingChecks],
   products,
 });

@@ -19,8 +19,11 @@ export type Warning = {
   [K in keyof Catalogue]: { readonly kind: K } & ReadonlyDeep<Catalogue[K]['example']>;
 }[keyof Catalogue];
 
-/** Puts a warning into words, without a final full stop. */
-export const warningText = (warning: Warning): string => WARNINGS[warning.kind].text(warning as never);
+/** Puts a warning into words, without a final full stop. A stored warning of a kind that no longer exists keeps its text. */
+export const warningText = (warning: Warning & { readonly text?: string }): string =>
+  Object.hasOwn(WARNINGS, warning.kind)
+    ? WARNINGS[warning.kind].text(warning as never)
+    : (warning.text ?? warning.kind);
 
 /** `about` says what the warning means and what to do. The example determines the type of the values. */
 const entry = <Values>(about: string, example: Values, text: (values: Values) => string) => ({
@@ -36,41 +39,11 @@ const someRuns = (count: number, runs: number) =>
 
 export const WARNINGS = {
   // Mistakes in the file.
-  'unmeasured clients': entry(
-    'The metrics say nothing about these clients. Shorten `warmUp`, or lengthen `duration`.',
-    { clients: ['sockets'] },
-    ({ clients }) =>
-      `No operation of ${clients.join(', ')} was measured, because none began between the end of the warm-up and the end of the run`,
-  ),
-  'unreceived operation': entry(
-    'A store has a service time for an operation that reaches it under another name. Use that name.',
-    { group: 'db', param: 'service', operations: ['export'] },
-    ({ group, param, operations }) =>
-      `The ${param} of ${group} has no effect for ${operations.join(' and ')}, which ${group} never receives: ${renamedHint(group)}`,
-  ),
-  'unchecked memory': entry(
-    'No node can exceed its memory limit. State `runtime.memory`.',
-    { groups: ['api'] },
-    ({ groups }) =>
-      `The memory limit of ${listed(groups, 3)} is not checked, because runtime.memory does not state the use`,
-  ),
   'short grace period': entry(
     'Nodes are killed before they have drained. Lengthen the grace period, or shorten the drain.',
     { group: 'gateways', drain_s: 60, left_s: 30 },
     ({ group, drain_s, left_s }) =>
       `The drain of ${group} takes ${time(drain_s)}, but lifecycle.gracePeriod leaves it ${time(left_s)}. The remaining sessions are then closed at once`,
-  ),
-  'failing health check': entry(
-    'No server can pass the health check of its load balancer.',
-    { balancer: 'lb', group: 'api', operation: 'health' },
-    ({ balancer, group, operation }) =>
-      `Every health check of ${balancer} fails at ${group}, which has no operation ${operation}. Add that operation, or name another in checkOperation`,
-  ),
-  'unused cache': entry(
-    'A cache recognised no operation as a read.',
-    { group: 'redis' },
-    ({ group }) =>
-      `The cache ${group} received no reads. If your reads have another name, declare it, as in operations: { view: read }`,
   ),
   'fixed hit ratio': entry(
     'A cache with `hitRatio` has no contents that a crash could lose.',
@@ -78,35 +51,11 @@ export const WARNINGS = {
     ({ group }) =>
       `A crash does not empty ${group}, because its hit ratio is fixed. To see the load after a cold restart, replace hitRatio with capacity`,
   ),
-  'zero metric': entry(
-    'An autoscaler tracks a metric that never moved. Check that it names the group at which the work waits.',
-    { group: 'scaler', metrics: ['queue(api)'] },
-    ({ group, metrics }) =>
-      `The autoscaler ${group} read zero for ${metrics.join(' and ') || 'its default metric'} at every decision, so its target had no effect`,
-  ),
   'short lease': entry(
     'A standby can take over from an active leader. Lengthen the lease.',
     { group: 'locks', lease_s: 11, needs_s: 12 },
     ({ group, lease_s, needs_s }) =>
       `The lease of ${group} (${lease_s}s) is shorter than renewDeadline + retryPeriod (${needs_s}s). A leader that cannot reach ${group} keeps leading for that long, so there can be two leaders without any pause`,
-  ),
-  'no fencing token': entry(
-    'A store checks fencing tokens, but receives none. `locks` is the lock service that issues none, or null.',
-    { group: 'db', param: 'fencing', locks: null as string | null },
-    ({ group, param, locks }) =>
-      locks === null
-        ? `${group} has ${param}: true, but no fencing token reaches it. Call ${group} inside "with lock" or "if leader"`
-        : `${group} has ${param}: true, but ${locks} issues no fencing tokens, so its holders are not fenced. Tokens need replication: raft`,
-  ),
-  'batch outside transaction': entry(
-    'An abort does not withdraw these records. Publish them outside the `batch` step.',
-    { group: 'billing' },
-    ({ group }) => `The records that ${group} publishes in a batch step are not part of its transactions`,
-  ),
-  'unstarted migration': entry(
-    'A database has a `migration`, but no fault starts it.',
-    { group: 'db' },
-    ({ group }) => `The migration of ${group} never starts. Add the fault { at: 10s, migrate: ${group} }`,
   ),
   'rounded stages': entry(
     'A canary gets another share of the traffic than the file states. Change the stages or the number of nodes.',
@@ -209,9 +158,6 @@ export const WARNINGS = {
     ({ message }) => message,
   ),
 };
-
-export const renamedHint = (group: string): string =>
-  `a step such as call ${group}.read sends the name read, whereas call ${group} passes on the name of its own operation`;
 
 /** The number of reasons for guesses that an answer quotes. It only names the settings of the others. */
 const REASONS_MAX = 5;

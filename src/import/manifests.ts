@@ -125,13 +125,37 @@ function addPlaceholders(
     if (backlog) consumers.set(nameOf(workload), backlog.isLog ? rangeOf(scaler).max : undefined);
     else serving.push(workload);
   }
-  if (serving.length > 0) addEntry(draft, entryOf(found, serving));
+  const entry = serving.length > 0 ? entryOf(found, serving) : undefined;
+  if (entry !== undefined) addEntry(draft, entry);
   for (const each of serving)
     (each.compose?.isDatabase ? addDatabasePlaceholder : addPlaceholder)(draft, nameOf(each));
   // The latency of a load test already includes the calls.
   for (const each of found.measurements.length === 0 ? serving : [])
     addPlaceholderCalls(draft, nameOf(each), each.compose?.dependsOn.map(toScenarioName) ?? []);
   for (const [name, partitions] of consumers) addConsumerPlaceholder(draft, name, partitions);
+  // A load test chooses its own target, and its latency includes the other services.
+  if (entry !== undefined && found.measurements.length === 0)
+    found.warnings.push(...unreachedText(entry.name, serving, nameOf));
+}
+
+/** Names the services to which no `depends_on` leads from the entry point. */
+function unreachedText(
+  entry: string,
+  serving: readonly Workload[],
+  nameOf: (workload: Workload) => string,
+): readonly string[] {
+  const reached = new Set([entry]);
+  // The loop also visits the services that it adds.
+  for (const name of reached)
+    for (const { compose } of serving.filter((each) => nameOf(each) === name))
+      for (const next of compose?.isDatabase ? [] : (compose?.dependsOn ?? []))
+        reached.add(toScenarioName(next));
+  const others = [...new Set(serving.map(nameOf)).difference(reached)];
+  return others.length === 0
+    ? []
+    : [
+        `The users call ${entry}, and no request reaches ${listed(others, others.length)}. A bound on such a group fails until a step such as "call ${others[0]}" or a client leads there.`,
+      ];
 }
 
 /** Sets the size of the group, and returns whether it has got an autoscaler. */

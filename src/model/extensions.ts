@@ -66,6 +66,21 @@ export const electsLeader = defineTrait<true>('elects leader');
 export const pullsFrom = defineTrait<string>('pulls from');
 
 /**
+ * Declares that the model pulls only some of the work of that queue, whose parameters are `source`. `takes` tells whether
+ * an operation of the queue leads to the model. `sends` lists the operations with which the model itself adds to the queue.
+ */
+export const subscribes =
+  defineTrait<
+    (params: Visible, source: Visible) => { takes(f: string): boolean; readonly sends: readonly string[] }
+  >('subscribes');
+
+/**
+ * Declares that the model does its work without requests, as a controller or a failure detector does. A bound on any
+ * other model fails if no client, schedule or consumer leads to its group.
+ */
+export const worksAlone = defineTrait<true>('works alone');
+
+/**
  * Declares that the model serves no request itself, but passes it on with the same operation. `to` lists the parameters
  * that name the receiving groups, and `except` the operations that the model does serve. The parser uses this to find
  * forwarding loops, and operations that no server accepts.

@@ -62,6 +62,8 @@ export {
   pullsFrom,
   readsStoredValues,
   startsOperations,
+  subscribes,
+  worksAlone,
 } from './extensions.js';
 export { asFact, CORES_FACT, type Fact } from './facts.js';
 export type { ServeOptions, Ticket, WorkOptions } from './job.js';

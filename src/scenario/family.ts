@@ -51,6 +51,7 @@ const NO_PARTS: Required<Omit<FamilyDefinition, 'name'>> = {
   predictions: [],
   explanations: [],
   doubts: [],
+  ineffective: [],
   warnings: [],
   products: [],
   charts: [],

@@ -14,6 +14,7 @@ import { createParseContext, itemsOf, join, type PathProblem, plain, received } 
 import { didYouMean, someOf } from '../language/suggest.js';
 import type { AnyModel } from '../model/model.js';
 import { OperationKinds } from '../model/operations.js';
+import { faultsWith } from '../sim/faults/index.js';
 import { readFaults } from '../sim/faults/read.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
 import { changesIn, type Ignored } from './changes.js';
@@ -35,6 +36,8 @@ import { reportUnconnected } from './read/connections.js';
 import { checkDeclaredOperations, readDeclaredOperations } from './read/declared-operations.js';
 import { readExpectations } from './read/expectations.js';
 import { readHunt } from './read/hunt.js';
+import { withImpliedFault } from './read/implied-fault.js';
+import { reportIneffective } from './read/ineffective.js';
 import { checkEmptyKeyClasses, checkKeyClassNames } from './read/key-classes.js';
 import { readNetwork } from './read/network.js';
 import { reportContradictions } from './read/never.js';
@@ -45,6 +48,7 @@ import { type Check, readSweep, type SweptPath } from './read/sweep.js';
 import { withTiming } from './read/timing.js';
 import { readUnknown } from './read/unknown.js';
 import { reportUnsent, usedOperations } from './read/unsent.js';
+import { asRecorded, DIGEST_LINE } from './recorded.js';
 import type { Family, Hunting, Scenario } from './scenario.js';
 import {
   applySettings,
@@ -76,6 +80,11 @@ export interface ParseOptions {
    * effect.
    */
   readonly varied?: readonly string[] | undefined;
+  /**
+   * Whether a hunt has written the text. Shrinking may have left settings without effect, and the text lists all faults
+   * of its run. By default, a recorded digest in the text decides.
+   */
+  readonly isShrunk?: boolean;
 }
 
 export type ParseResult =
@@ -114,7 +123,11 @@ export function parseScenario(
     const problems = document.problems.map((problem) => ({ ...problem, path: '' }));
     return { ok: false, problems: located(text, [], file, problems) };
   }
-  const { root, problems, placed, replaced } = applySettings(document.root, settings, text.length);
+  const isShrunk = options.isShrunk ?? DIGEST_LINE.test(text);
+  const written = isShrunk
+    ? asRecorded(document.root, text)
+    : withImpliedFault(document.root, settings, faultsWith(outside.keywords.fault), options.models);
+  const { root, problems, placed, replaced } = applySettings(written, settings, text.length);
   if (problems.length > 0) return { ok: false, problems: located(text, placed, file, problems) };
   const current = withDeclaredNames(root, options.models);
   const found = [...current.problems];
@@ -131,6 +144,8 @@ export function parseScenario(
   };
   const expanded = expandStacks(context, current.root, options.models);
   const scenario = readScenario(context, expanded, options);
+  if (scenario !== undefined && found.length === 0 && !isShrunk)
+    reportIneffective(context, expanded, scenario);
   const isValid = scenario !== undefined && found.length === 0;
   // The sweep is checked only in a valid file, because otherwise every value would have the same problems.
   const sweep = isValid && settings.length === 0 ? sweepOf(context, root, options) : [];

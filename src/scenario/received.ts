@@ -1,6 +1,5 @@
 /** Finds operations that a group's parameters name, and that the scenario sends, but never to that group. */
 
-import type { Warning } from '../analysis/warnings.js';
 import { forwards } from '../model/extensions.js';
 import type { AnyModel } from '../model/model.js';
 import { OTHER } from '../sim/steps/index.js';
@@ -9,7 +8,8 @@ import { allSteps } from '../sim/steps/parts.js';
 import { groupsCalledBy, groupsInSteps, groupsNamed } from './called-groups.js';
 import { modelOf } from './model-of.js';
 import { stepsOf } from './node-group.js';
-import type { NodeGroup, Scenario } from './scenario.js';
+import { reachOf } from './reach.js';
+import type { EffectCheck, NodeGroup, Scenario } from './scenario.js';
 
 type Parts = Pick<Scenario, 'nodes' | 'clients' | 'faults' | 'operations'>;
 type ModelOf = (group: NodeGroup) => AnyModel | undefined;
@@ -56,17 +56,24 @@ function maySend(caller: NodeGroup, target: string, f: string, kind: string | un
   );
 }
 
-/** Warns of the service times of a store that no request selects. */
-export const unreceivedWarnings = (scenario: Scenario): Warning[] =>
+export const renamedHint = (group: string): string =>
+  `a step such as call ${group}.read sends the name read, whereas call ${group} passes on the name of its own operation`;
+
+/** Finds the service times of a store that no request selects. A store that nobody calls is no mistake. */
+export const unreceivedOperations: EffectCheck = (scenario) =>
   scenario.nodes
     .filter((group) => modelOf(scenario, group)?.kind === 'store')
     .flatMap(({ name, params }) =>
-      Object.entries(params).flatMap(([param, setting]) => {
-        const unused = (typeof setting === 'object' && 'delays' in setting ? setting.delays : [])
+      Object.entries(params).flatMap(([param, setting]) =>
+        (typeof setting === 'object' && 'delays' in setting ? setting.delays : [])
           .map(({ operation }) => operation)
-          .filter((f) => Object.hasOwn(scenario.operations ?? {}, f))
-          .filter((f) => neverReceives(scenario, (group) => modelOf(scenario, group), name, f));
-        if (unused.length === 0) return [];
-        return { kind: 'unreceived operation', group: name, param, operations: unused };
-      }),
+          .filter((f) => Object.hasOwn(scenario.operations ?? {}, f) && reachOf(scenario).has(name))
+          .filter((f) => neverReceives(scenario, (group) => modelOf(scenario, group), name, f))
+          .map((f) => ({
+            paths: [`nodes.${name}.params.${param}.${f}`],
+            needs: `a call that reaches ${name} under the name ${f}`,
+            hint: renamedHint(name),
+            causes: [],
+          })),
+      ),
     );

@@ -90,6 +90,7 @@ export interface Family extends OwnKeyword {
   readonly predictions: readonly Predictor[];
   readonly explanations: readonly Explainer[];
   readonly doubts: readonly Doubt[];
+  readonly ineffective: readonly EffectCheck[];
   readonly warnings: readonly WarningCheck[];
   readonly proposals: readonly Proposer[];
   /** Lists safety expectations as text. A remedy that breaks one of them says so, although the file does not state it. */
@@ -97,6 +98,19 @@ export interface Family extends OwnKeyword {
   readonly charts: readonly FamilyChart[];
   readonly sweepCharts: readonly FamilyChart<SweepResult>[];
   readonly products: readonly Product[];
+}
+
+/** Finds settings that the rest of the scenario leaves without effect. Each is an input error, unless a change made it so. */
+export type EffectCheck = (scenario: Scenario) => readonly IneffectiveSetting[];
+
+export interface IneffectiveSetting {
+  /** The error is reported at the first of these paths that the file states. If it states none, there is no error. */
+  readonly paths: readonly string[];
+  /** What the setting needs to take effect. It follows the word "expected". */
+  readonly needs: string;
+  readonly hint: string;
+  /** The paths that could give it an effect. Those that decide which operations reach a group need not be listed. */
+  readonly causes: readonly string[];
 }
 
 /** Proposes changes that the search for a remedy tries in addition to those that parameters declare. */

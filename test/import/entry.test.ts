@@ -100,3 +100,27 @@ test('a Compose service that cannot be read is named, and the others are kept', 
   ]);
   expect(Object.keys(tree.nodes)).toEqual(['web', 'db', 'migrate']);
 });
+
+const shop = (gateway: string) => `
+services:
+  thumbnails: { image: example/thumbnails, ports: [ "10002:9090" ], depends_on: [ cache ] }
+  cache: { image: memcached }
+  search: { image: example/search }
+  gateway: { ${gateway} }`;
+
+test.each([
+  ['image: nginx, ports: [ "80:80" ]', 'gateway'],
+  ['image: example/web, ports: [ "127.0.0.1:443:8443" ]', 'gateway'],
+  ['image: nginx:1.29, ports: [ "8080:80" ]', 'gateway'],
+  ['image: example/web, ports: [ "8080:80" ]', 'thumbnails'],
+  ['image: nginx', 'thumbnails'],
+])('with a gateway that has %s, the users call %s', (gateway, entry) => {
+  expect(entryOf(shop(gateway))).toEqual([entry, true]);
+});
+
+test('a warning names the services that the users do not reach', () => {
+  const warningsWith = (needed: string) =>
+    imported(shop(`image: nginx, ports: [ "80:80" ], depends_on: [ ${needed} ]`)).found.warnings.join();
+  expect(warningsWith('search')).toContain('no request reaches thumbnails and cache.');
+  expect(warningsWith('search, thumbnails')).not.toContain('no request reaches');
+});

@@ -24,6 +24,7 @@ const ACTIONS = {
   'moving sessions': LONGER,
   'no receiver': 'Check the keys of both client groups.',
   'blocked job': 'Increase `duration`, or let the job wait longer at each attempt.',
+  'unmeasured clients': 'Shorten `warmUp`, or lengthen `duration`.',
   pending: 'Add machines, or lower the requests of the nodes.',
   overcommitted: 'Raise the memory requests to what the nodes use.',
   'no success': 'Check the error, the names of the operations and the timeout.',

@@ -1,46 +1,29 @@
-/** Warns about caches that are unused, or that are not in their steady state. */
+/** Warns about caches that are not in their steady state. */
 
 import { SECOND } from '../../../src/model/index.js';
 import type { NodeGroup, Scenario, Warning, WarningCheck } from '../../../src/plugin.js';
-import {
-  allSteps,
-  changeOf,
-  measureWindows,
-  stepOfWindows,
-  stepsOf,
-  wholeWindows,
-} from '../../../src/plugin-private.js';
+import { changeOf, measureWindows, stepOfWindows, wholeWindows } from '../../../src/plugin-private.js';
 import { hasPlainRatio } from '../plain-ratio.js';
 import { trendOf, type Window } from './trend.js';
 import type { StartFacts } from './warm-start/facts.js';
 
 export const cacheWarnings: WarningCheck = (scenario, { runs }) =>
   scenario.nodes.flatMap((group): Warning | Warning[] => {
-    const { name, params } = group;
+    const { name } = group;
     const windows = measureWindows(runs, name, 'hit');
-    if (windows.length === 0) return [];
+    if (windows.every(({ count }) => count === 0)) return [];
     const hasCrashed = runs
       .flatMap(({ faults }) => faults)
       .some(
         ({ kind, nodes }) =>
           (kind === 'crash' || kind === 'outage') && nodes.some((node) => node.split('/')[0] === name),
       );
-    const hasOtherUse = carriesPushes(scenario, group) || group.runtime?.memory?.perEntry !== undefined;
-    if (windows.every(({ count }) => count === 0))
-      return 'cachedOperations' in params && !hasCrashed && !hasOtherUse
-        ? { kind: 'unused cache', group: name }
-        : [];
     if (isPlain(group)) return hasCrashed ? { kind: 'fixed hit ratio', group: name } : [];
     const start = runs.at(-1)!.prepared?.get(name) as StartFacts | undefined;
     return [startWarning(group, start) ?? [], trendWarning(scenario, group, windows, start) ?? []].flat();
   });
 
 const isPlain = ({ params }: NodeGroup): boolean => 'hitRatio' in params && hasPlainRatio(params);
-
-const carriesPushes = ({ nodes }: Scenario, { name }: NodeGroup): boolean =>
-  nodes
-    .flatMap(stepsOf)
-    .some(({ steps }) => [...allSteps(steps)].some((step) => 'via' in step && step.via === name));
 
 function startWarning({ name, params }: NodeGroup, start: StartFacts | undefined): Warning | undefined {
   // With a `ttl` of 0, entries expire immediately, so a warm start makes no difference.

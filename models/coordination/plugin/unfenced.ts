@@ -1,19 +1,34 @@
-/** Warns about a store that checks fencing tokens but can never receive one. */
-import type { NodeGroup, Scenario, Step, StepKeyword, WarningCheck } from '../../../src/plugin.js';
-import { allSteps, groupsCalled, reachedFrom, stepsOf } from '../../../src/plugin-private.js';
+/** Finds a store that checks fencing tokens but can never receive one. */
+import type { EffectCheck, NodeGroup, Scenario, Step, StepKeyword } from '../../../src/plugin.js';
+import {
+  allSteps,
+  groupsCalled,
+  hasOwnCode,
+  reachedFrom,
+  reachOf,
+  stepsOf,
+} from '../../../src/plugin-private.js';
 import { fencedBy } from '../../kit/fencing.js';
 import { locks } from '../locks.js';
 
-export const unfencedWarnings: WarningCheck = (scenario) =>
+export const unfencedStores: EffectCheck = (scenario) =>
   scenario.nodes.flatMap(({ name, model, params }) => {
     const param = fencedBy.of(
       scenario.families.flatMap(({ models }) => models).find((each) => each.name === model),
     );
     if (param === undefined || params[param] !== true) return [];
+    if (hasOwnCode(scenario) || !reachOf(scenario).has(name)) return [];
     const services = lockServicesBefore(name, scenario);
-    const redlock = services.find((service) => service.params.replication === 'independent');
-    if (redlock === undefined && services.length > 0) return [];
-    return { kind: 'no fencing token', group: name, param, locks: redlock?.name ?? null };
+    if (services.some((service) => service.params.replication !== 'independent')) return [];
+    const [redlock] = services;
+    return {
+      paths: [`nodes.${name}.params.${param}`],
+      needs: `a fencing token that reaches ${name}`,
+      hint: redlock
+        ? `${redlock.name} issues no fencing tokens; they need replication: raft`
+        : `call ${name} inside "with lock" or "if leader"`,
+      causes: services.map((service) => `nodes.${service.name}.params.replication`),
+    };
   });
 
 /** The lock services whose holders call the store, directly or through other node groups. */

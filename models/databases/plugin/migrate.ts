@@ -1,15 +1,16 @@
-/** The fault `migrate`, which starts the migration of a database, and the warnings and proposals about migrations. */
+/** The fault `migrate`, which starts the migration of a database, and the checks and proposals about migrations. */
 
 import { type Instant, MILLISECOND } from '../../../src/model/index.js';
 import {
   applyEffect,
   durationNotation,
+  type EffectCheck,
   hitsNodes,
   type NodeGroup,
   type OnNodes,
   type Proposer,
-  type WarningCheck,
 } from '../../../src/plugin.js';
+import { actionsOf, mayMatch } from '../../../src/plugin-private.js';
 import { structuredIn } from '../../kit/structured.js';
 import type { Alter, Backfill, MigrationSettings } from '../database/migration/settings.js';
 import { migrationTool, type Tool } from '../database/migration/types.js';
@@ -26,6 +27,7 @@ export const migrate = hitsNodes<Migrate>({
   example: 'migrate: db',
   hits: `The ${database.name} group whose migration begins. Hunts do not generate this fault.`,
   hitsModel: database.name,
+  begins: 'migration',
   instant: true,
   canHit: ({ group }) => group.model?.name === database.name,
   hit(world, [first]) {
@@ -72,11 +74,20 @@ export const migrate = hitsNodes<Migrate>({
 const migrationOf = (group: NodeGroup): MigrationSettings | undefined =>
   group.model === database.name ? structuredIn(group, 'migration') : undefined;
 
-/** Warns of a migration that never starts. */
-export const migrationWarnings: WarningCheck = ({ nodes, faults }) =>
-  faults.some(({ action }) => action.kind === 'own' && action.of.kind === migrate.name)
-    ? []
-    : nodes.filter(migrationOf).map(({ name }) => ({ kind: 'unstarted migration', group: name }));
+/** Finds the migrations that no fault starts. */
+export const unstartedMigrations: EffectCheck = (scenario) => {
+  const started = actionsOf(scenario).flatMap((action) =>
+    action.kind === 'own' && action.of.kind === migrate.name ? (action.of as Migrate).nodes : [],
+  );
+  return scenario.nodes
+    .filter((group) => migrationOf(group) && !started.some((nodes) => mayMatch(nodes, group, scenario)))
+    .map(({ name }) => ({
+      paths: [`nodes.${name}.params.migration`],
+      needs: `a fault that starts the migration of ${name}`,
+      hint: `add under faults:\n- { at: 10s, migrate: ${name} }`,
+      causes: ['faults'],
+    }));
+};
 
 type Step = readonly [subject: string, label: string, set: Readonly<Record<string, string>>, factor?: number];
 

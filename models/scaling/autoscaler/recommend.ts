@@ -26,15 +26,19 @@ export interface Counts {
   readonly ready: number;
 }
 
-/** Returns `undefined` if the metric has no usable value. `tolerance` is the deviation from the target that is ignored. */
+/**
+ * Returns `undefined` if the metric has no usable value. The tolerances are the deviations above and below the target
+ * that are ignored.
+ */
 export function recommend(
   reading: Reading,
   target: number,
   counts: Counts,
-  tolerance: number,
+  toleranceUp: number,
+  toleranceDown: number = toleranceUp,
 ): number | undefined {
   const { current, existing, ready } = counts;
-  const isNear = (ratio: number) => ratio >= 1 - tolerance && ratio <= 1 + tolerance;
+  const isNear = (ratio: number) => ratio >= 1 - toleranceDown && ratio <= 1 + toleranceUp;
   if (reading.kind === 'nodes') return ofNodes(reading, target, current, isNear);
   const ratio = reading.value / target;
   if (reading.kind === 'average') return isNear(ratio / existing) ? existing : Math.ceil(ratio);

@@ -37,11 +37,14 @@ export function readBehavior(given: Given): Behavior {
   };
 }
 
-/** Kubernetes 1.34 drops `tolerance` unless an alpha feature is on, so it is accepted and ignored. */
 function readDirection(given: Given, defaults: Direction): Direction {
   given.fields(['stabilizationWindowSeconds', 'policies', 'selectPolicy', 'tolerance']);
   const policies = given.get('policies').items().map(readPolicy);
+  const tolerance = optional(given.get('tolerance'), (each) =>
+    /^[0.]+m?$/.test(each.text()) ? 0 : quantityOf(each),
+  );
   return {
+    ...(tolerance !== undefined && { tolerance }),
     window:
       optional(given.get('stabilizationWindowSeconds'), (each) => each.count(0, 3600) * SECOND) ??
       defaults.window,

@@ -12,6 +12,8 @@ export interface Direction {
   /** An empty list sets no limit. */
   readonly policies: readonly Policy[];
   readonly select: 'Max' | 'Min' | 'Disabled';
+  /** Replaces the parameter `tolerance` in this direction. */
+  readonly tolerance?: number;
 }
 
 export interface Behavior {

@@ -13,6 +13,7 @@ import {
   nodes,
   type ParamsOf,
   structured,
+  subscribes,
   withChanges,
 } from '../../../src/model/index.js';
 import { FAILURE_TIMEOUT_CHANGES, IF_STATED, noChanges, shared } from '../../kit/params.js';
@@ -246,6 +247,16 @@ export function recordOperations({ subscribe, operations: { operations } }: Para
     subscribe?.some((topic) => !operations.includes(topic)) ?? operations.every((f) => f === 'other');
   return isCertain ? ['publish'] : [];
 }
+
+export const subscription = subscribes((given, log) => {
+  const { subscribe, retryTopics = [], deadLetterTopic } = given as Params;
+  const topics = topicsOf(log as LogParams).map(({ name }) => name);
+  const own = [...(subscribe ?? topics.slice(0, 1)), ...retryTopics];
+  return {
+    takes: (f) => own.includes(topics.includes(f) ? f : topics[0]!),
+    sends: [...retryTopics, ...(deadLetterTopic === undefined ? [] : [deadLetterTopic])],
+  };
+});
 
 /** A node can process only one record or batch at a time per handler, and only one per partition. */
 export const deliveryLimit = limitsDeliveries((given, groupsIn) => {

@@ -1,6 +1,6 @@
-/** Warnings and remedies for consumers whose records are, or could be, part of transactions. */
+/** Checks and remedies for consumers whose records are, or could be, part of transactions. */
 
-import type { NodeGroup, Proposer, Scenario, WarningCheck } from '../../../src/plugin.js';
+import type { EffectCheck, NodeGroup, Proposer, Scenario } from '../../../src/plugin.js';
 import { allSteps, groupsCalled, groupsNamed, stepsOf } from '../../../src/plugin-private.js';
 import { consumer } from '../consumer.js';
 
@@ -11,7 +11,7 @@ const logOf = ({ params }: NodeGroup) => groupsNamed(params.log!)[0]!;
 const stepsIn = (group: NodeGroup) => stepsOf(group).flatMap(({ steps }) => steps);
 const isTransactional = ({ params }: NodeGroup) => params.commitOffsets === 'in-transaction';
 
-export const ineffectiveTransactions: WarningCheck = (scenario) =>
+export const ineffectiveTransactions: EffectCheck = (scenario) =>
   consumersIn(scenario)
     .filter(isTransactional)
     .filter((group) =>
@@ -19,7 +19,12 @@ export const ineffectiveTransactions: WarningCheck = (scenario) =>
         logOf(group),
       ),
     )
-    .map(({ name }) => ({ kind: 'batch outside transaction', group: name }));
+    .map(({ name }) => ({
+      paths: [`nodes.${name}.params.commitOffsets`],
+      needs: `a group that publishes outside its batch steps, because the records of a batch are not part of a transaction`,
+      hint: `move the call of the log out of the batch step of ${name}`,
+      causes: [],
+    }));
 
 /** A backlog fills the polls, and their transactions may then outlast the timeout. The default poll is far too large for that. */
 export const shorterTransactions: Proposer = (scenario) =>

@@ -1,14 +1,14 @@
 /**
- * Warns about a health check that no server can pass. Open sessions outlive the empty rotation, so a run may otherwise
+ * Finds a health check that no server can pass. Open sessions outlive the empty rotation, so a run may otherwise
  * show only that sessions do not reconnect.
  */
 
-import type { WarningCheck } from '../../../src/plugin.js';
+import type { EffectCheck } from '../../../src/plugin.js';
 import { groupsCalledBy, stepsOf } from '../../../src/plugin-private.js';
 import { HEALTH } from '../load-balancer/checks.js';
 import { loadBalancer } from '../load-balancer.js';
 
-export const failingChecks: WarningCheck = ({ nodes, operations }) =>
+export const failingChecks: EffectCheck = ({ nodes, operations }) =>
   nodes.flatMap((balancer) => {
     const { name, model, params } = balancer;
     if (model !== loadBalancer.name || params.check !== 'request') return [];
@@ -25,9 +25,9 @@ export const failingChecks: WarningCheck = ({ nodes, operations }) =>
         );
       })
       .map((group) => ({
-        kind: 'failing health check',
-        balancer: name,
-        group: group.name,
-        operation: checked,
+        paths: ['checkOperation', 'check', 'like'].map((key) => `nodes.${name}.params.${key}`),
+        needs: `an operation ${checked} of ${group.name}, without which every health check fails`,
+        hint: `add ${checked}: [ compute 1ms ] to the operations of ${group.name}, or name another in checkOperation`,
+        causes: [`nodes.${name}.params.check`],
       }));
   });

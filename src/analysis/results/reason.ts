@@ -76,6 +76,9 @@ export const reason = z
         seeds,
       },
     ),
+    worded('unmeasured clients', 'No operation of these client groups began in the measured period.', {
+      clients: texts('The client groups.'),
+    }),
     pending,
     overcommitted,
     worded('no success', 'No operation of a client group succeeded.', {

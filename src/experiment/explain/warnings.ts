@@ -8,11 +8,10 @@ import { placementChoices } from '../verdict/hazards/choices.js';
 import { drainWarnings } from '../verdict/hazards/drains.js';
 import { lostWorkWarnings } from '../verdict/hazards/lost-work.js';
 import { memoryWarnings } from '../verdict/hazards/pods/memory.js';
-import { unmeasuredWarnings } from '../verdict/hazards/unmeasured-clients.js';
 import { seedsFor } from '../verdict/stopping.js';
 
 export function warningsOf(scenario: Scenario, evaluator: Evaluator): Warning[] {
-  const { runs, merged } = evaluator;
+  const { runs } = evaluator;
   const isComplete = runs.length > 0 && runs.every(({ aborted }) => aborted === undefined);
   const ofModels = [
     ...modelWarnings(scenario, { runs }),
@@ -20,8 +19,8 @@ export function warningsOf(scenario: Scenario, evaluator: Evaluator): Warning[] 
   ];
   return [
     ...new Map(ofModels.map((each) => [JSON.stringify(each), each])).values(),
-    ...(isComplete ? [...unmeasuredWarnings(scenario, merged), ...lostWorkWarnings(scenario, runs)] : []),
-    ...memoryWarnings(scenario, runs),
+    ...(isComplete ? lostWorkWarnings(scenario, runs) : []),
+    ...memoryWarnings(runs),
     ...drainWarnings(scenario),
     ...placementWarnings(scenario, evaluator),
   ];

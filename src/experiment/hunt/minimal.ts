@@ -11,6 +11,7 @@ import { sumOf } from '../../kernel/collect.js';
 import { combineDigests } from '../../kernel/digest.js';
 import { withShortArguments } from '../../kernel/text.js';
 import { firstKeys } from '../../language/keys/index.js';
+import { DIGEST_LINE } from '../../scenario/recorded.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ScenarioFile } from '../../scenario/source.js';
 import { unrepeatable } from '../run/determinism/unrepeatable-runs.js';
@@ -120,9 +121,6 @@ export interface Provenance {
   /** Makes the path of a user-defined model relative to the new file. By default, paths are left unchanged. */
   readonly modelPath?: (path: string) => string;
 }
-
-/** Finds the digest in a scenario file, and the version that wrote it. */
-export const DIGEST_LINE = /^# digest ([0-9a-f]{16})\b(?: with foretell ([\w.+-]+))?/m;
 
 /** What the comment of a replay file says about the run that failed. */
 export interface Recording {

@@ -2,7 +2,6 @@
 
 import type { Warning } from '../../analysis/warnings.js';
 import { gcWarnings } from '../../scenario/pods/gc-notes.js';
-import { unreceivedWarnings } from '../../scenario/received.js';
 import type { RunFindings, Scenario } from '../../scenario/scenario.js';
 import { unfinishedPlans } from './model-plans.js';
 
@@ -12,5 +11,4 @@ export const modelWarnings = (scenario: Scenario, found: RunFindings): Warning[]
     ({ name, group }): Warning => ({ kind: 'unfinished plan', plan: name, group }),
   ),
   ...gcWarnings(scenario),
-  ...unreceivedWarnings(scenario),
 ];

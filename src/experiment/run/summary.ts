@@ -17,6 +17,7 @@ import { UsageError } from '../../kernel/thrown.js';
 import type { Instant } from '../../kernel/time.js';
 import { isFact } from '../../scenario/defaults/facts.js';
 import { type Expectation, evaluate } from '../../scenario/expectations/index.js';
+import { unreached } from '../../scenario/expectations/unreached.js';
 import { datasetsIn } from '../../scenario/family.js';
 import type { Episodes } from './episodes.js';
 import { type FactUse, useOfFact } from './fact-use.js';
@@ -103,9 +104,17 @@ export function summarise(
       return tested.evaluation;
     });
   const all = (expectations: readonly Expectation[]) =>
-    expectations.map((expectation) =>
-      evaluate(expectation, { scenario, record, metrics, linearizable, disturbance, stability }),
-    );
+    expectations.map((expectation) => {
+      const found = evaluate(expectation, {
+        scenario,
+        record,
+        metrics,
+        linearizable,
+        disturbance,
+        stability,
+      });
+      return (record.aborted === undefined && unreached(expectation, scenario, found.value)) || found;
+    });
   const evaluations = all(scenario.expect);
   const informational = all(scenario.observe);
   for (const { mistake } of [...evaluations, ...informational]) if (mistake) throw new UsageError(mistake);

@@ -16,6 +16,7 @@ import { SECOND } from '../../kernel/time.js';
 import { boundedBy, isBounded, isStatistical } from '../../scenario/expectations/bounded.js';
 import { holds } from '../../scenario/expectations/holds.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
+import { unreached } from '../../scenario/expectations/unreached.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isPermanent } from '../../sim/faults/index.js';
 import type { StatedQueue } from '../predict/stated-queue.js';
@@ -304,6 +305,8 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker): Evid
         };
       if (runs.some(({ isAtGuard }) => isAtGuard))
         return findingAtGuard(expectation, found, { scenario, runs, merged, bySeed });
+      const idle = unreached(expectation, scenario, found.value);
+      if (idle !== undefined) return findingOf(idle);
       if (found.verdict === 'fail' && found.checked === 0 && awaitsSchedule(scenario)) return AWAITED;
       const whole = overWholePeriods(expectation, found, scenario, runs);
       const complete = behindBacklog(expectation, whole, bySeed, steadiness, scenario);

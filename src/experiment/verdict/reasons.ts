@@ -18,7 +18,7 @@ import type { LostRun } from '../run/job.js';
 import { dueAt } from '../run/milestones.js';
 import { type Evaluator, isNamedBy } from './evaluator.js';
 import { neverSucceeded } from './failing-clients.js';
-import { type ModelFacts, misfitsIn, untestedIn } from './hazards/index.js';
+import { type ModelFacts, misfitsIn, unmeasuredReasons, untestedIn } from './hazards/index.js';
 import { backlogReasons } from './steadiness/result.js';
 
 /** The facts about one run from which the reasons for the verdict are derived. */
@@ -88,6 +88,9 @@ export function outcomeOfPeriod(
     : [
         ...backlogReasons(steadiness.steadiness),
         ...(guardReasons(runs).length > 0 ? [] : neverSucceeded(scenario, expectations, merged)),
+        ...(runs.length > 0 && runs.every(({ stopped }) => stopped === undefined)
+          ? unmeasuredReasons(scenario, merged)
+          : []),
         ...others,
       ];
   return outcomeOf(scenario, expectations, runs, lost, ofSystem);

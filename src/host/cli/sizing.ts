@@ -35,7 +35,10 @@ export async function fixedOf(
   expected: readonly string[],
 ): Promise<readonly Override[]> {
   const own = settingsOf(set);
-  const fixed = [...own, ...expecting([...slo, ...expected]), ...addingFaults(source.values(own), surviving)];
+  const asked = [...own, ...expecting([...slo, ...expected])];
+  // A file without faults may imply one, such as the start of its migration.
+  const hasFault = surviving.length > 0 && (await source.load(own)).scenario.faults.length > 0;
+  const fixed = [...asked, ...addingFaults(source.values(own), hasFault, surviving)];
   for (const each of (await source.load(fixed)).scenario.expect.slice(0, slo.length))
     if (!isBounded(each))
       throw new UsageError(
@@ -51,8 +54,13 @@ const expecting = (texts: readonly string[]): readonly Override[] => [
 ];
 
 /** Appends permanent faults to those of the file. */
-function addingFaults(values: readonly Override[], surviving: readonly string[]): readonly Override[] {
-  const length = new Set(values.flatMap(({ path }) => /^faults\.(\d+)\./.exec(path)?.[1] ?? [])).size;
+function addingFaults(
+  values: readonly Override[],
+  hasFault: boolean,
+  surviving: readonly string[],
+): readonly Override[] {
+  const written = new Set(values.flatMap(({ path }) => /^faults\.(\d+)\./.exec(path)?.[1] ?? [])).size;
+  const length = Math.max(written, Number(hasFault));
   const added = surviving.map((text, i) => ({
     path: `faults.${length + i}`,
     value: faultOf(text),

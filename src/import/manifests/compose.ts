@@ -27,6 +27,9 @@ const service = some({
 
 /** The images of the products that the model `database` stands for. */
 const DATABASE = /(^|\/)(postgres(ql)?|mysql|mariadb)(:[^/]*|@.*)?$/;
+/** The images of reverse proxies, which usually receive the requests of users. */
+const PROXY =
+  /(^|\/)(nginx(-proxy|-unprivileged)?|openresty[\w-]*|haproxy|traefik|envoy|caddy|httpd|kong)(:[^/]*|@.*)?$/;
 
 export const compose: Format<string> = {
   name: 'Compose YAML',
@@ -75,8 +78,21 @@ function workloadOf(name: string, stated: z.infer<typeof service>): Workload {
       replicas: deploy?.replicas ?? stated.scale,
       template: { spec: { containers: [{ name, resources }] } },
     },
-    compose: { dependsOn, hasPublishedPorts: ports.length > 0, isDatabase: DATABASE.test(image) },
+    compose: {
+      dependsOn,
+      hasPublishedPorts: ports.length > 0,
+      hasWebPort: ports.some(isWebPort),
+      isProxy: PROXY.test(image),
+      isDatabase: DATABASE.test(image),
+    },
   };
+}
+
+/** A port is written as `[[IP:]HOST:]CONTAINER[/PROTOCOL]`, or as a mapping with the host's port in `published`. */
+function isWebPort(port: unknown): boolean {
+  const { data: long } = some({ published: text }).safeParse(port);
+  const published = long?.published ?? text.safeParse(port).data?.split(':').at(-2);
+  return published === '80' || published === '443';
 }
 
 /** Docker's units are binary, so its `256M` is the `256Mi` of Kubernetes. */

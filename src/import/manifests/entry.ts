@@ -23,9 +23,15 @@ export function entryOf(found: Found, candidates: readonly Workload[]): EntryPoi
     isBehind('NodePort', each) || each.compose?.hasPublishedPorts === true;
   const isNeeded = ({ metadata }: Workload) =>
     all.some(({ compose }) => compose?.dependsOn.includes(metadata?.name ?? ''));
-  // The weights rank the signs: no database, then a port that is open to the outside, then no other service in front.
+  // Each sign outweighs all that follow it.
   const merit = (each: Workload) =>
-    4 * Number(!each.compose?.isDatabase) + 2 * Number(isExposed(each)) + Number(!isNeeded(each));
+    [
+      !each.compose?.isDatabase,
+      isExposed(each),
+      each.compose?.hasWebPort,
+      each.compose?.isProxy && isExposed(each),
+      !isNeeded(each),
+    ].reduce((sum, sign) => 2 * sum + Number(sign === true), 0);
   const name = nameOf(greatest(choice, merit) ?? {});
   const isOnly = choice.every((each) => nameOf(each) === name);
   return {

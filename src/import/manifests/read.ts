@@ -146,6 +146,9 @@ export type KubernetesObject = z.infer<typeof other>;
 interface ComposeFacts {
   readonly dependsOn: readonly string[];
   readonly hasPublishedPorts: boolean;
+  /** Whether it publishes the port of HTTP or HTTPS. */
+  readonly hasWebPort: boolean;
+  readonly isProxy: boolean;
   readonly isDatabase: boolean;
 }
 

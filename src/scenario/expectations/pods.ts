@@ -95,9 +95,14 @@ export const restarts: ExpectationKeyword<PodBound<'restarts'>> = {
     (memory ?? versions)
       ? undefined
       : { keyword: name, expected: 'a group whose processes can be killed', hint: stateMemory(name) },
-  evaluate(bound, { record }) {
+  evaluate(bound, { record, scenario }) {
     const count = record.pods?.find(({ group }) => group === bound.group)?.restarts ?? 0;
-    return decided(bound, count, formatCount(count, 'restart'));
+    const observed = formatCount(count, 'restart');
+    const { resources, runtime } = scenario.nodes?.find(({ name }) => name === bound.group) ?? {};
+    if (!holds(bound, count) || resources?.limits.memory === undefined || runtime?.memory !== undefined)
+      return decided(bound, count, observed);
+    const reason = `no node can exceed the memory limit of ${bound.group}, because its use is not stated; ${stateMemory(bound.group)}`;
+    return evaluation('inconclusive', observed, 1, { value: count, reason });
   },
   metric: ({ group, comparison, bound }) => ({
     name: `restarts(${group})`,

@@ -98,7 +98,7 @@ const ARROW = edgeName({ from: '', to: '' });
 const LEADING_EDGE = /^([^(]*\(\s*)([\w.-]+?)\s*(?:->|→)\s*([\w.-]+)/;
 
 /** The two ends of an edge, or the group of a part such as `users.read`. */
-const groupsIn = (of: string): string[] => (of.includes(ARROW) ? of.split(ARROW) : of.split('.', 1));
+export const groupsIn = (of: string): string[] => (of.includes(ARROW) ? of.split(ARROW) : of.split('.', 1));
 
 /** Makes one word of a first argument such as `api -> db`. */
 export function joinEdge(tokens: readonly Token[], text: string): readonly Token[] {

@@ -1,6 +1,5 @@
 /** Finds operations that are named in a model's parameters but are never sent in the scenario. */
 
-import { renamedHint } from '../../analysis/warnings.js';
 import type { Node } from '../../language/document.js';
 import { type ParseContext, quoted } from '../../language/section.js';
 import { didYouMean, nearest, oneOf } from '../../language/suggest.js';
@@ -8,7 +7,7 @@ import type { AnyModel } from '../../model/model.js';
 import type { ParamsSpec } from '../../model/params.js';
 import { OTHER, type Step } from '../../sim/steps/index.js';
 import { insideOf, keywordOf } from '../../sim/steps/keywords.js';
-import { neverReceives } from '../received.js';
+import { neverReceives, renamedHint } from '../received.js';
 import type { ParamSetting, Scenario } from '../scenario.js';
 import { sentAs } from './transactions.js';
 

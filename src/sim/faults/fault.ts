@@ -39,6 +39,8 @@ export interface FaultKeyword<A extends Action> extends Keyword {
   readonly hitsClients?: true;
   /** The only model whose nodes the fault can hit; any model if omitted. */
   readonly hitsModel?: string;
+  /** The parameter of that model that describes a job which the fault begins. A lone job in a file without faults gets this fault. */
+  readonly begins?: string;
   /** Whether the fault is instantaneous and therefore has no `for`. */
   readonly instant?: true;
   /** Like `instant`, for faults that are instantaneous only with some parameters. */

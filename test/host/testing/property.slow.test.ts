@@ -2,7 +2,6 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { DIGEST_LINE } from '../../../src/experiment/hunt/minimal.js';
 import type { Case } from '../../../src/host/testing/arbitraries.js';
 import {
   assertHolds,
@@ -13,6 +12,7 @@ import {
 } from '../../../src/host/testing/index.js';
 import { runDetailsOf } from '../../../src/host/testing/run-details.js';
 import { combineDigests } from '../../../src/kernel/digest.js';
+import { DIGEST_LINE } from '../../../src/scenario/recorded.js';
 import { doublyWrong, durable, forgetful, load, messageOf, OUT, TEXT } from './register.js';
 
 expect.extend(matchers);

@@ -92,12 +92,6 @@ test('a plain hit ratio is measured, and a crash of that cache gets a warning', 
   expect(warnings({ params, faults: [{ ...CRASH, crash: 'db' }] })).toEqual([]);
 });
 
-test('a cache that recognises no operation as a read gets a warning', () => {
-  const users = { operations: { view: '100%' } };
-  expect(warnings({ users })).toEqual([expect.stringContaining('received no reads')]);
-  expect(warnings({ users, operations: { view: 'read' } })).toEqual([]);
-});
-
 test('a warm start has a high hit ratio, and raises no alarm', () => {
   const result = resultOf({ params: { start: 'warm' }, users: FILLING });
   expect(meanIn(result, 'hit')).toBeGreaterThan(0.9);
@@ -113,8 +107,5 @@ test('a cache that cannot start warm is not advised to start warm', () => {
   expect(resultOf({ params, users: { keys: 'scan(1500)' } }).warnings).toMatchObject([
     { kind: 'inexact warm start', isWarm: false },
     { kind: 'unsettled hit ratio', canStartWarm: false },
-  ]);
-  expect(warnings({ params, users: { operations: { view: '100%' } } })).toEqual([
-    expect.stringContaining('received no reads'),
   ]);
 });

@@ -1,11 +1,8 @@
 /** The expectations `mutual-exclusion` and `fenced` with a real lock service, and the hunts that test them. */
 import { expect, test } from 'vitest';
-import { unfencedWarnings } from '../../../models/coordination/plugin/unfenced.js';
-import { warningText } from '../../../src/analysis/warnings.js';
-import type { RunFindings } from '../../../src/scenario/scenario.js';
 import { evaluated } from '../../support/evaluated.js';
 import { hunted } from '../../support/hunted.js';
-import { type Settings, scenarioOf, textOf } from '../../support/small-scenario.js';
+import { type Settings, textOf } from '../../support/small-scenario.js';
 
 const FILE = 'coordination/paused-holder.yaml';
 const FENCING = { 'nodes.db.params.fencing': 'true' };
@@ -43,18 +40,6 @@ test('a token passes through concurrent branches and through another service', (
   expect(evaluated(text, settings).evaluations[0]!.observed).toContain('had a stale token');
   expect(evaluated(text, { ...settings, ...FENCING }).evaluations[0]!.observed).toContain(
     '1 stale request rejected',
-  );
-});
-
-test('fencing that no token can reach is reported', () => {
-  const warningsOf = (settings: Settings) =>
-    unfencedWarnings(scenarioOf(FILE, { ...FENCING, ...settings }), {} as RunFindings).map(warningText);
-  expect(warningsOf({})).toEqual([]);
-  expect(warningsOf({ 'nodes.locks.params.replication': 'independent' }).join()).toContain(
-    'issues no fencing tokens',
-  );
-  expect(warningsOf(stepsOf('{ with lock(locks): [ wait 1ms ] }, call db.write')).join()).toContain(
-    'no fencing token reaches it',
   );
 });
 

@@ -50,10 +50,16 @@ test.each(['5s', '0s'])('a release counts the requests of the pods that it kills
 /** The sockets open during the warm-up, and the grace period outlasts them. */
 const SPARED = { 'nodes.gateway.lifecycle.gracePeriod': '5min' };
 
-test('a client group without a measured operation gets a warning', () => {
+test('a client group without a measured operation prevents a pass', () => {
   const result = run(SPARED, ['max(deploy.failed-requests) < 1']);
   expect(failedIn(result)).toMatchObject({ verdict: 'pass', metric: { value: 0 } });
-  expect(warningKinds(result)).toEqual(['unmeasured clients']);
+  expect(result.reasons).toEqual([{ kind: 'unmeasured clients', clients: ['sockets'] }]);
+  expect(result.verdict).toBe('inconclusive');
+});
+
+test('a client group that ends with the warm-up prevents no pass', () => {
+  const result = run({ ...SPARED, 'clients.sockets.until': '5s' }, ['max(deploy.failed-requests) < 1']);
+  expect(result.reasons).toEqual([]);
 });
 
 test('no bound on such a group passes', () => {

@@ -94,15 +94,14 @@ describe('the report', () => {
     more: { expect: ['lag(api) < 10s'] },
   };
 
-  test('warns of a metric that is always zero', async () => {
-    expect((await reportOf(QUEUED)).result.warnings).toContainEqual({
-      kind: 'zero metric',
-      group: 'scaler',
-      metrics: ['queue(api)'],
-    });
-    const { warnings, verdict } = (await reportOf(QUEUED, { 'nodes.scaler.params.metric': 'queue(jobs)' }))
-      .result;
-    expect({ warnings, verdict }).toEqual({ warnings: undefined, verdict: 'pass' });
+  test('a bound on the size is inconclusive if the metric is always zero', async () => {
+    const bounded = { ...QUEUED, more: { expect: ['nodes(api) <= 50'] } };
+    const sizeOf = async (metric: string) =>
+      (await reportOf(bounded, { 'nodes.scaler.params.metric': metric })).result.expectations[0]!;
+    const zero = await sizeOf('queue(api)');
+    expect(zero.verdict).toBe('inconclusive');
+    expect(JSON.stringify(zero.reason)).toContain('read zero for queue(api)');
+    expect((await sizeOf('queue(jobs)')).verdict).toBe('pass');
   });
 });
 

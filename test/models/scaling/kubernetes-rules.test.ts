@@ -188,7 +188,11 @@ describe('single decisions', () => {
       recommend({ kind: 'average', value: 12.5 }, 1, { current: 10, existing: 13, ready: 13 }, 0.1),
     ).toBe(13);
   });
-  test('B11: a tolerance in behavior is ignored', () => {
-    expect(behaviorOf('{ scaleUp: { tolerance: 0.01 } }')).toEqual(behaviorOf('{}'));
+  test('a tolerance in behavior applies to its direction alone', () => {
+    const { up, down } = behaviorOf('{ scaleUp: { tolerance: 0.01 } }')!;
+    expect([up.tolerance, down.tolerance]).toEqual([0.01, undefined]);
+    const counts = { current: 20, existing: 20, ready: 20 };
+    const sizeAt = (value: number) => recommend({ kind: 'value', value }, 1, counts, 0.01, 0.1);
+    expect([sizeAt(1.08), sizeAt(0.92)]).toEqual([22, 20]);
   });
 });

@@ -1,12 +1,11 @@
 /** Consume-transform-produce in transactions: what is exactly once, what is not, and what an open transaction costs. */
 import { expect, test } from 'vitest';
-import { ineffectiveTransactions, useTransactions } from '../../../models/streaming/plugin/transactions.js';
-import { warningText } from '../../../src/analysis/warnings.js';
+import { useTransactions } from '../../../models/streaming/plugin/transactions.js';
 import { advised, remedyPaths } from '../../support/advice.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
 import { meanIn } from '../../support/findings.js';
 import { hunted } from '../../support/hunted.js';
-import { type Settings, scenarioOf, textOf } from '../../support/small-scenario.js';
+import { type Settings, textOf } from '../../support/small-scenario.js';
 
 const ONCE = 'streaming/exactly-once.yaml';
 const EFFECT = 'streaming/side-effect.yaml';
@@ -114,17 +113,6 @@ test('a reader of uncommitted records is not held back', () => {
     expect: '[ lag(ledger) < 1s ]',
   };
   expect(run(textOf(OPEN), settings).all).toBe('pass');
-});
-
-test.each<[Settings, RegExp]>([
-  [{}, /^$/],
-  [
-    { [`${B}.operations`]: '[ batch(size=1): [ call kafka.invoices ] ]', expect: '[]' },
-    /not part of its transactions/,
-  ],
-])('the warnings for %j match %s', (settings, warning) => {
-  const notes = ineffectiveTransactions(scenarioOf(EFFECT, settings), undefined as never);
-  expect(notes.map(warningText).join()).toMatch(warning);
 });
 
 test.each<Settings>([

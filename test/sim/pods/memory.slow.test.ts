@@ -184,14 +184,14 @@ describe('the result', () => {
     expect(reasonsAt('720s', '9Mi/min')).toEqual([]);
   });
 
-  test('warns of a very slow leak and of a limit without a use, and of nothing else', () => {
+  test('warns of a very slow leak, and of nothing else', () => {
     const warned = (settings: Settings) => {
       const { verdict, warnings = [] } = resultOf(SERVICE, settings);
       return [verdict, warnings.length];
     };
     expect(warned(bounded)).toEqual(['pass', 0]);
     expect(warned({ ...bounded, [LEAK]: '1Mi/d' })).toEqual(['pass', 1]);
-    expect(warned({ 'nodes.api.runtime': 'null' })).toEqual(['pass', 1]);
+    expect(warned({ 'nodes.api.runtime': 'null' })).toEqual(['pass', 0]);
   });
 
   test('decides bounds on the peak and on restarts', () => {

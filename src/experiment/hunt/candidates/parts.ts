@@ -54,6 +54,7 @@ export const reparsed = (scenario: Scenario, models: Models) =>
     models,
     families: scenario.families,
     readFile: () => undefined,
+    isShrunk: true,
   });
 
 /** Whether the parameters of all models are valid, after callees or nodes were removed. */

@@ -29,6 +29,7 @@ import { relevantResources } from '../../run/key-classes.js';
 import { fingerprintOf, type RunSummary } from '../../run/summary.js';
 import { createEvaluator, type Evaluator, type EvaluatorOptions } from '../../verdict/evaluator.js';
 import { neverSucceeded } from '../../verdict/failing-clients.js';
+import { unmeasuredReasons } from '../../verdict/hazards/index.js';
 import { outcomeOf, verdictOfReason } from '../../verdict/reasons.js';
 import { goodputOf, totalOf } from '../../verdict/statistics/goodput.js';
 import { backlogReasons } from '../../verdict/steadiness/result.js';
@@ -152,7 +153,9 @@ export function evaluationOf(
   // A violated bound or a growing backlog says more about a value than the lack of successes that goes with it.
   const isExplained =
     isGrowing || runs.some(({ isAtGuard }) => isAtGuard) || own.some(({ verdict }) => verdict === 'fail');
-  const others = isExplained ? growth : neverSucceeded(scenario, all, merged);
+  const others = isExplained
+    ? growth
+    : [...neverSucceeded(scenario, all, merged), ...unmeasuredReasons(scenario, merged)];
   const found = outcomeOf(scenario, evaluated, runs, lost, others).reasons;
   const reasons = withoutNeedlessGuard(found.filter((each) => concernsValue(each, scenario)));
   const isInvalid = reasons.some(isOfInvalidRun) && !reasons.some(isOfSafety);

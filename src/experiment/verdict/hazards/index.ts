@@ -18,6 +18,7 @@ import { unpushedFor } from './unpushed-messages.js';
 export { choicesIn } from './choices.js';
 export { behindQueues, growsWith, queuesBefore, type StageBound, stageBoundsOf } from './messages.js';
 export { type ModelFacts, misfitsIn, unsettledReasons } from './unfinished-work.js';
+export { unmeasuredReasons } from './unmeasured-clients.js';
 
 /** What the runs leave untested. Without `isSteadyClaimed`, only that which will end in a crash matters. */
 export const untestedIn = (

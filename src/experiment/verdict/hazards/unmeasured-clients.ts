@@ -1,14 +1,25 @@
-/** Warns about client groups without a measured operation, which would otherwise look like groups without a problem. */
+/** Finds client groups without a measured operation. The runs do not show what their load does to the system. */
 
 import { type Metrics, requestsOf, statsOf } from '../../../analysis/metrics/metrics.js';
-import type { Warning } from '../../../analysis/warnings.js';
-import type { Scenario } from '../../../scenario/scenario.js';
+import type { Reason } from '../../../analysis/results/reason.js';
+import type { ClientGroup } from '../../../sim/workload/client-group.js';
+import type { PlannedScenario } from '../../run/run-plan.js';
+import { plannedOperations } from '../../run/simulate/hopeless-runs.js';
 
-/** Returns one warning for all such groups, or none. */
-export function unmeasuredWarnings({ clients }: Pick<Scenario, 'clients'>, metrics: Metrics): Warning[] {
-  const names = clients
-    .filter(({ maxOperations }) => maxOperations > 0)
+/** Returns one reason for all such groups, or none. */
+export function unmeasuredReasons(scenario: PlannedScenario, metrics: Metrics): Reason[] {
+  // Other periods only add to the measured one, and may be too short for a rare client.
+  if (scenario.plan?.isLater || scenario.plan?.outage) return [];
+  const clients = scenario.clients
+    .filter((group) => isDue(group, scenario))
     .map(({ name }) => name)
     .filter((name) => requestsOf(statsOf(metrics, name, undefined, 'always')) === 0);
-  return names.length === 0 ? [] : [{ kind: 'unmeasured clients', clients: names }];
+  return clients.length === 0 ? [] : [{ kind: 'unmeasured clients', clients }];
 }
+
+/** Whether the file lets the group send in the measured period. One that only fills a store before it does not count. */
+const isDue = (group: ClientGroup, { warmUp, duration }: PlannedScenario): boolean =>
+  group.maxOperations === Infinity &&
+  group.script === undefined &&
+  group.schedule === undefined &&
+  plannedOperations(group, Math.max(warmUp, group.from), Math.min(duration, group.until)) > 0;

@@ -35,24 +35,6 @@ function observed(settings: Settings) {
 }
 
 const ROOMY = { 'nodes.gateways.resources.limits.memory': '1GB' };
-const BY_REQUEST = { 'nodes.lb.params.check': 'request' };
-
-test('a health check that no server can pass is harmful, although it ends a cascade', () => {
-  const score = scorerOf(observed({}), [0], false);
-  expect(score(observed({})).isMet).toBe(false);
-  expect(score(observed(BY_REQUEST))).toMatchObject({ isMet: true, isHarmful: true });
-  expect(score(observed(ROOMY))).toMatchObject({ isMet: true, isHarmful: false });
-});
-
-test('such a check gets a warning, unless the servers have its operation', () => {
-  const warnings = (settings: Settings) => observed({ ...BY_REQUEST, ...settings }).found;
-  expect(warnings({})).toEqual([
-    { kind: 'failing health check', balancer: 'lb', group: 'gateways', operation: 'health' },
-  ]);
-  expect(warnings({ 'nodes.gateways.params.operations.health': '[ compute 1ms ]' })).toEqual([]);
-  expect(warnings({ 'nodes.gateways.params.operations.other': '[ compute 1ms ]' })).toEqual([]);
-  expect(warnings({ 'nodes.lb.params.checkOperation': 'connect' })).toEqual([]);
-});
 
 test('a change that leaves more sessions disconnected is harmful, even if they send no operations', () => {
   const score = scorerOf(observed(ROOMY), [0], false);

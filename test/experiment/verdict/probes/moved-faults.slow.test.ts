@@ -42,11 +42,6 @@ faults: [ { at: 2s, migrate: db } ]`;
     expect(read.ok ? '' : JSON.stringify(read.problems)).toMatch(errors);
   });
 
-  test('a service time that no request selects causes a warning', async () => {
-    expect((await notesOf(alter('db.read', 'read, export'))).notes).toContain('has no effect for track,');
-    expect((await notesOf(alter())).notes).not.toContain('has no effect');
-  });
-
   test('the events show the wait of 1 s on a replica, but only if the export runs there', async () => {
     const onReplica = async (settings: Record<string, string>) => {
       const { result } = await advised(alter(), settings, { advice: false, runs: 1 });

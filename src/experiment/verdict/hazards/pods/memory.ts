@@ -3,8 +3,6 @@ import type { PodUse } from '../../../../analysis/results/pods.js';
 import type { Reason } from '../../../../analysis/results/reason.js';
 import type { Warning } from '../../../../analysis/warnings.js';
 import { greatest } from '../../../../kernel/collect.js';
-import { hostsNodes } from '../../../../model/control-plane.js';
-import { modelOf } from '../../../../scenario/model-of.js';
 import type { Scenario } from '../../../../scenario/scenario.js';
 import { changeOf } from '../../../run/constant-load.js';
 import { LEAK_HORIZON_S } from '../../constants.js';
@@ -44,16 +42,7 @@ export const crashLoopReasons = (scenario: Scenario, runs: Runs): readonly Reaso
     return slowest ? { kind: 'crash loop' as const, ...slowest } : [];
   });
 
-export function memoryWarnings(scenario: Scenario, runs: Runs): readonly Warning[] {
-  const unchecked = scenario.nodes
-    .filter(
-      ({ resources, runtime }) => resources?.limits.memory !== undefined && runtime?.memory === undefined,
-    )
-    .filter((group) => hostsNodes.of(modelOf(scenario, group)) === undefined)
-    .map(({ name }) => name);
-  const leaks = leaksIn(runs).filter((leak) => !isNear(leak));
-  return [
-    ...leaks.map((leak) => ({ ...leak, kind: 'slow leak' as const })),
-    ...(unchecked.length === 0 ? [] : [{ kind: 'unchecked memory' as const, groups: unchecked }]),
-  ];
-}
+export const memoryWarnings = (runs: Runs): readonly Warning[] =>
+  leaksIn(runs)
+    .filter((leak) => !isNear(leak))
+    .map((leak) => ({ ...leak, kind: 'slow leak' }));
