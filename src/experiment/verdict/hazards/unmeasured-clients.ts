@@ -11,7 +11,7 @@ export function unmeasuredReasons(scenario: PlannedScenario, metrics: Metrics): 
   // Other periods only add to the measured one, and may be too short for a rare client.
   if (scenario.plan?.isLater || scenario.plan?.outage) return [];
   const clients = scenario.clients
-    .filter((group) => isDue(group, scenario))
+    .filter((group) => metrics.activeTime.has(group.name) && isDue(group, scenario))
     .map(({ name }) => name)
     .filter((name) => requestsOf(statsOf(metrics, name, undefined, 'always')) === 0);
   return clients.length === 0 ? [] : [{ kind: 'unmeasured clients', clients }];
