@@ -9,6 +9,7 @@ import {
   scalable,
   structured,
   withChanges,
+  worksAlone,
 } from '../../src/model/index.js';
 import { IF_STATED } from '../kit/params.js';
 
@@ -59,6 +60,7 @@ export const machine = defineModel({
   params,
   callees: [],
   traits: [
+    worksAlone(true),
     scalable(true),
     hostsNodes((given) => {
       const {

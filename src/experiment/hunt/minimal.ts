@@ -11,7 +11,7 @@ import { sumOf } from '../../kernel/collect.js';
 import { combineDigests } from '../../kernel/digest.js';
 import { withShortArguments } from '../../kernel/text.js';
 import { firstKeys } from '../../language/keys/index.js';
-import { DIGEST_LINE } from '../../scenario/defaults/former.js';
+import { DIGEST_LINE } from '../../scenario/recorded.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ScenarioFile } from '../../scenario/source.js';
 import { unrepeatable } from '../run/determinism/unrepeatable-runs.js';

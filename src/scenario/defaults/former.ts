@@ -1,7 +1,6 @@
 /** The defaults that have changed since a release. A replay file keeps those of the release that wrote it. */
 
-/** Finds the digest in a replay file, and the version that wrote it. */
-export const DIGEST_LINE = /^# digest ([0-9a-f]{16})\b(?: with foretell ([\w.+-]+))?/m;
+import { DIGEST_LINE } from '../recorded.js';
 
 export interface FormerDefault {
   /** The last release that had the value. */
@@ -10,7 +9,7 @@ export interface FormerDefault {
   readonly key: string;
   /** The models that had the value. The default is all of them. */
   readonly models?: readonly string[];
-  readonly value: string;
+  readonly value: string | number | boolean;
 }
 
 /** The oldest come first. New replay files state these keys. */
@@ -32,6 +31,13 @@ export const FORMER_DEFAULTS: readonly FormerDefault[] = [
     ],
     value: '0ms',
   },
+  { until: '0.5.0', key: 'params.threads', models: ['caching/cache'], value: 4 },
+  {
+    until: '0.5.0',
+    key: 'params.zoneAware',
+    models: ['streaming/log', 'replication/leaderless', 'transactions/store', 'caching/cache'],
+    value: false,
+  },
 ];
 
 /** The former defaults that apply to the text of a scenario file. Only a replay file has any. */
@@ -46,5 +52,5 @@ export const formerValue = (
   defaults: readonly FormerDefault[] = [],
   model: string,
   key: string,
-): string | undefined =>
+): FormerDefault['value'] | undefined =>
   defaults.find((each) => each.key === key && (each.models?.includes(model) ?? true))?.value;

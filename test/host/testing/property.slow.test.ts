@@ -13,7 +13,7 @@ import {
 } from '../../../src/host/testing/index.js';
 import { runDetailsOf } from '../../../src/host/testing/run-details.js';
 import { combineDigests } from '../../../src/kernel/digest.js';
-import { DIGEST_LINE } from '../../../src/scenario/defaults/former.js';
+import { DIGEST_LINE } from '../../../src/scenario/recorded.js';
 import { doublyWrong, durable, forgetful, load, messageOf, OUT, TEXT } from './register.js';
 
 expect.extend(matchers);
