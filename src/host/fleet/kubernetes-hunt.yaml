@@ -14,7 +14,7 @@ spec:
       restartPolicy: Never
       containers:
         - name: hunt
-          image: registry.example.com/foretell:0.5.0
+          image: registry.example.com/foretell:0.6.0-dev
           command:
             - sh
             - -c

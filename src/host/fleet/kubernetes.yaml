@@ -15,7 +15,7 @@ spec:
       securityContext: { runAsNonRoot: true, runAsUser: 1000 }
       containers:
         - name: worker
-          image: registry.example.com/foretell:0.5.0
+          image: registry.example.com/foretell:0.6.0-dev
           # npx would not pass SIGTERM on to the worker.
           command: [node_modules/.bin/foretell, worker, --on, 'redis://foretell-queue:6379', --jobs, '4']
           env: [{ name: FORETELL_REDIS_PASSWORD, valueFrom: { secretKeyRef: { name: foretell-queue, key: password } } }]
