@@ -126,7 +126,7 @@ export function parseScenario(
   const isShrunk = options.isShrunk ?? DIGEST_LINE.test(text);
   const written = isShrunk
     ? asRecorded(document.root, text)
-    : withImpliedFault(document.root, settings, faultsWith(outside.keywords.fault), options.models);
+    : withImpliedFault(document.root, settings, faultsWith(outside.keywords.fault), options);
   const { root, problems, placed, replaced } = applySettings(written, settings, text.length);
   if (problems.length > 0) return { ok: false, problems: located(text, placed, file, problems) };
   const current = withDeclaredNames(root, options);

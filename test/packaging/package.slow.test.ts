@@ -55,8 +55,9 @@ test.each(['dist/bundle/LICENSES.txt', 'dist/page.html'])(
   },
 );
 
-test('the changelog begins with the version of the package', () => {
-  expect(`foretell-${/^## (\d\S+)/m.exec(read('CHANGELOG.md'))![1]}.tgz`).toBe(filename);
+test('the changelog begins with the version of the package, unless that is in development', () => {
+  const version = /^foretell-(.+)\.tgz$/.exec(filename)![1]!;
+  expect(/^## (\S+)/m.exec(read('CHANGELOG.md'))![1]).toBe(version.endsWith('-dev') ? 'Unreleased' : version);
 });
 
 test('if Node loads a model as CommonJS, the error explains how to make it a module', () => {

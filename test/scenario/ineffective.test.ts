@@ -143,7 +143,7 @@ test('a replay of a release that ignored the tolerance of a direction still igno
           `${api('[ compute 1ms ]')}  hpa: { model: scaling/autoscaler, params: { spec: { scaleTargetRef: { name: api }, maxReplicas: 4, behavior: { scaleUp: ${behavior} } } } }`,
         ),
     ).nodes;
-  expect(nodesWith('{ tolerance: 0.01 }', DIGEST)).toEqual(nodesWith('{}'));
+  expect(nodesWith('{ tolerance: 0.01 }', DIGEST)).toEqual(nodesWith('{}', DIGEST));
   expect(nodesWith('{ tolerance: 0.01 }')).not.toEqual(nodesWith('{}'));
 });
 

@@ -3,9 +3,8 @@
 import { childOf, entriesIn, type Node, readDocument } from '../../language/document.js';
 import { isNull } from '../../language/section.js';
 import type { AnyFault } from '../../sim/faults/index.js';
-import { fullModelName } from '../model-names.js';
+import { declaredModel } from '../other-names.js';
 import { applySettings, nodeIn, type Override, put, textIn } from '../settings.js';
-import type { Models } from '../source.js';
 
 /**
  * Returns the document with that fault, or unchanged. The fault is added before the settings are applied, so that they
@@ -15,7 +14,7 @@ export function withImpliedFault(
   root: Node,
   settings: readonly Override[],
   keywords: readonly AnyFault[],
-  models: Models,
+  known: Parameters<typeof declaredModel>[1],
 ): Node {
   if (isWritten(childOf(root, 'faults'))) return root;
   const jobs = keywords.flatMap(({ name, begins, hitsModel }) => {
@@ -24,7 +23,7 @@ export function withImpliedFault(
       entriesIn(childOf(document, 'nodes')).filter(
         ({ key }) =>
           isWritten(nodeIn(document, `nodes.${key}.params.${begins}`)) &&
-          fullModelName(textIn(document, `nodes.${key}.model`) ?? '', models) === hitsModel,
+          declaredModel(textIn(document, `nodes.${key}.model`) ?? '', known) === hitsModel,
       );
     const isNamed = settings.some(({ path, value }) => path.includes(begins) || value.includes(begins));
     if (!isNamed && jobsIn(root).length === 0) return [];

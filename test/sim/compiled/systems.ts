@@ -290,6 +290,7 @@ export const CACHE = {
 const { start, ...OF_STARTED_CACHE } = CACHE;
 
 export const DATABASE = {
+  like: ['postgres'],
   service: [...TIMES, { read: '2ms', write: 'exponential(5ms)' }],
   cores: FEW,
   maxConnections: [2, 5, 'unlimited'],
@@ -721,6 +722,7 @@ const replicatedDatabases = some(
 );
 
 export const LOG = {
+  like: ['kafka'],
   partitions: [2, 5],
   topics: [{ events: 3, retries: 1, dead: 1 }],
   partitioner: ['crc32'],

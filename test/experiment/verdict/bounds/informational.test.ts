@@ -60,11 +60,11 @@ describe('over all runs', () => {
   });
 
   test('an observation with nothing to check does not fail the experiment', () => {
-    const { verdict, informational } = found(
+    const { reasons, informational } = found(
       evaluating(linearizable, slow),
       runs().concat([record('1', [])]),
     );
-    expect(verdict).toBe('pass');
+    expect(reasons).toMatchObject([{ kind: 'unmeasured clients' }]);
     expect(informational).toMatchObject([
       {
         finding: 'not checked',
