@@ -25,7 +25,7 @@ export default defineConfig({
     hookTimeout: HANGS_MS,
     execArgv: LONG_LIVED,
     sequence: { sequencer: LongestFirst },
-    setupFiles: ['test/support/properties.ts', 'test/support/cpu.ts'],
+    setupFiles: ['test/support/properties.ts', 'test/support/cpu.ts', 'test/support/environment.ts'],
     projects: [
       // Files share a process and its modules, because reloading them for each file would take as long as the tests.
       {

@@ -41,6 +41,7 @@ nodes:
   db:
     model: consensus/raft
     count: 5
+    params: { service: 0ms }
     disk: { sync: 'uniform(0.2ms, 2ms)' }
 network:
   latency: lognormal(p50=5ms, p99=20ms)
@@ -74,22 +75,22 @@ sweep:
   mode:
     Raft: {}
     leader sync: { nodes.db.model: replication/leader-follower }
-    leader semi-sync: { nodes.db.model: replication/leader-follower, nodes.db.params: { replication: semi-sync, acks: 2 } }
-    leader async: { nodes.db.model: replication/leader-follower, nodes.db.params: { replication: async } }
-    async reads anywhere: { nodes.db.model: replication/leader-follower, nodes.db.params: { replication: async, reads: any } }
-    async reads by token: { nodes.db.model: replication/leader-follower, nodes.db.params: { replication: async, reads: token } }
-    semi-sync without fencing: { nodes.db.model: replication/leader-follower, nodes.db.params: { replication: semi-sync, fencing: false } }
+    leader semi-sync: { nodes.db.model: replication/leader-follower, nodes.db.params: { service: 0ms, replication: semi-sync, acks: 2 } }
+    leader async: { nodes.db.model: replication/leader-follower, nodes.db.params: { service: 0ms, replication: async } }
+    async reads anywhere: { nodes.db.model: replication/leader-follower, nodes.db.params: { service: 0ms, replication: async, reads: any } }
+    async reads by token: { nodes.db.model: replication/leader-follower, nodes.db.params: { service: 0ms, replication: async, reads: token } }
+    semi-sync without fencing: { nodes.db.model: replication/leader-follower, nodes.db.params: { service: 0ms, replication: semi-sync, fencing: false } }
     chain: { nodes.db.model: replication/chain }
-    CRAQ: { nodes.db.model: replication/chain, nodes.db.params: { reads: any } }
+    CRAQ: { nodes.db.model: replication/chain, nodes.db.params: { service: 0ms, reads: any } }
     multi-leader LWW: { nodes.db.model: replication/multi-leader }
     multi-leader LWW pinned: { nodes.db.model: replication/multi-leader, clients.app.balance: pinned }
-    multi-leader merge pinned: { nodes.db.model: replication/multi-leader, nodes.db.params: { conflicts: merge }, clients.app.balance: pinned }
-    multi-leader CRDT pinned: { nodes.db.model: replication/multi-leader, nodes.db.params: { conflicts: crdt }, clients.app.balance: pinned }
-    R+W>N vectors: { nodes.db.model: replication/leaderless, nodes.db.params: { replicas: 5, r: 3, w: 3, readRepair: blocking } }
-    R+W>N LWW: { nodes.db.model: replication/leaderless, nodes.db.params: { replicas: 5, r: 3, w: 3, readRepair: blocking, conflicts: lww } }
-    R+W<=N: { nodes.db.model: replication/leaderless, nodes.db.params: { replicas: 5, r: 1, w: 1 } }
-    R+W<=N no repair: { nodes.db.model: replication/leaderless, nodes.db.params: { replicas: 5, r: 1, w: 1, readRepair: none, hintedHandoff: false, antiEntropy: none } }
-    sloppy quorum: { nodes.db.model: replication/leaderless, nodes.db.params: { replicas: 3, r: 2, w: 2, readRepair: blocking, sloppy: true } }
+    multi-leader merge pinned: { nodes.db.model: replication/multi-leader, nodes.db.params: { service: 0ms, conflicts: merge }, clients.app.balance: pinned }
+    multi-leader CRDT pinned: { nodes.db.model: replication/multi-leader, nodes.db.params: { service: 0ms, conflicts: crdt }, clients.app.balance: pinned }
+    R+W>N vectors: { nodes.db.model: replication/leaderless, nodes.db.params: { service: 0ms, replicas: 5, r: 3, w: 3, readRepair: blocking } }
+    R+W>N LWW: { nodes.db.model: replication/leaderless, nodes.db.params: { service: 0ms, replicas: 5, r: 3, w: 3, readRepair: blocking, conflicts: lww } }
+    R+W<=N: { nodes.db.model: replication/leaderless, nodes.db.params: { service: 0ms, replicas: 5, r: 1, w: 1 } }
+    R+W<=N no repair: { nodes.db.model: replication/leaderless, nodes.db.params: { service: 0ms, replicas: 5, r: 1, w: 1, readRepair: none, hintedHandoff: false, antiEntropy: none } }
+    sloppy quorum: { nodes.db.model: replication/leaderless, nodes.db.params: { service: 0ms, replicas: 3, r: 2, w: 2, readRepair: blocking, sloppy: true } }
   condition:
     healthy: {}
     partition:

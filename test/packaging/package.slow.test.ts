@@ -27,7 +27,7 @@ test('links in the packaged documents point to packaged files', () => {
   const documents = files.filter((file) => file.endsWith('.md'));
   expect(documents.length).toBeGreaterThan(8);
   expect(documents.flatMap((document) => deadLinks(document, read(document), files))).toEqual([]);
-  const named = documents.flatMap((document) => read(document).match(/foretell-[\d.]+\.tgz/g) ?? []);
+  const named = documents.flatMap((document) => read(document).match(/foretell-\d[\w.-]+\.tgz/g) ?? []);
   expect([...new Set(named)]).toEqual([filename]);
   const bad =
     '[a](test/docs/guides.slow.test.ts) [b](scenarios) [c](#there) [d](#not-there) [e](nowhere.md)\n# There\n';

@@ -3,6 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { deflateSync } from 'node:zlib';
 import type { Block } from '../../../reports/pages/page.js';
 import { flagsText } from '../../experiment/run/seeds.js';
 import type { SeedOptions } from '../../experiment/verdict/until-ci.js';
@@ -42,9 +43,13 @@ export async function pageWith({ advice }: PageOptions, packed?: PackedFile): Pr
   const preview = [];
   for await (const reply of replies({ ...starts[0]!, task: 'preview', fromLink: false, version: version() }))
     preview.push(reply);
-  const opened: Opened = { starts, preview, advice };
+  const titles = starts.map(({ title, section }) => ({ title, section }));
+  const opened: Opened = { original: starts[0]!, starts: titles, preview, advice };
+  const others = deflateSync(JSON.stringify(starts.slice(1))).toString('base64');
   const json = JSON.stringify(opened).replaceAll('<', '\\u003c');
-  return (await emptyPage()).replace('id="opened">null', () => `id="opened">${json}`);
+  return (await emptyPage())
+    .replace('id="opened">null', () => `id="opened">${json}`)
+    .replace('id="examples"></script>', () => `id="examples">${others}</script>`);
 }
 
 /** The package contains the page. A clone of the repository builds it on first use. */

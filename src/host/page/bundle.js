@@ -66,6 +66,7 @@ const PARTS = {
   style: `<style>@layer report {${STYLE}}${built('style.css')}</style>`,
   scripts: [
     '<script type="application/json" id="opened">null</script>',
+    '<script type="text/plain" id="examples"></script>',
     `<script>${built('main.js')}</script>`,
     compressed('editor-script', built('editor.js')),
     compressed('engine'),

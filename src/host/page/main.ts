@@ -9,7 +9,7 @@ import { withFault, withFaultTime, withValue } from '../../scenario/edit.js';
 import { copiesAfter, type Override, valuesIn, withInherited } from '../../scenario/settings.js';
 import type { PackedFile } from '../../scenario/source.js';
 import { createAddress } from './address.js';
-import { byId, html, notify, runScript } from './dom.js';
+import { byId, html, notify, part, runScript } from './dom.js';
 import { createEngine } from './engine.js';
 import { PREFIX } from './link.js';
 import type { Answer, Metrics, Opened, Outline, Reply } from './messages.js';
@@ -24,8 +24,7 @@ import { createSystem } from './view/system.js';
 /** The scenario is rerun after the user has stopped typing for this long. */
 const TYPING_MS = 300;
 
-const { starts, preview, advice }: Opened = JSON.parse(byId('opened').textContent);
-const original: PackedFile = starts[0]!;
+const { original, starts, preview, advice }: Opened = JSON.parse(byId('opened').textContent);
 let design = original;
 /** The paths that controls have changed since the design was opened. */
 let varied = new Set<string>();
@@ -199,7 +198,11 @@ for (const label of new Set(starts.map(({ section }) => section))) {
   choice.append(html('optgroup', { label }, ...options));
 }
 // Keep the data files when switching templates, because Undo can restore the scenario that needs them.
-choice.onchange = () => open({ ...starts[Number(choice.value)]!, data: original.data });
+choice.onchange = async () => {
+  const index = Number(choice.value);
+  const files: readonly PackedFile[] = [original, ...(await part('examples').json())];
+  open({ ...files[index]!, data: original.data });
+};
 byId('undo').onclick = () => editor.then(({ undo }) => undo());
 byId('save').onclick = () => save(design.file, design.text);
 byId('share').onclick = () =>

@@ -9,8 +9,10 @@ import type { PackedFile } from '../../scenario/source.js';
 
 /** The data that `foretell open` embeds in the page. */
 export interface Opened extends Pick<Request, 'advice'> {
-  /** The user's file, if there is one, and the templates. The page opens the first. */
-  readonly starts: readonly (PackedFile & { readonly title: string; readonly section: string })[];
+  /** The scenario that the page opens. */
+  readonly original: PackedFile;
+  /** The user's file, if there is one, and the templates. The part `examples` has the files of all but the first. */
+  readonly starts: readonly { readonly title: string; readonly section: string }[];
   /** The replies to a preview of the first scenario, shown while the workers start. */
   readonly preview: readonly Reply[];
 }

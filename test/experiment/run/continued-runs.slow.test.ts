@@ -100,7 +100,11 @@ function problemsOf(stated: Scenario, all = models): string[] {
       (each) => `replay: ${each}`,
     ),
     ...differences(read ?? {}, replayed ?? {}).map((each) => `past period: ${each}`),
-    ...differences(countsOf(record), countsOf(direct)).map((each) => `direct run: ${each}`),
+    // A run that has passed its period is read a nanosecond later each time, when further messages may have arrived.
+    ...differences(countsOf(record), {
+      ...countsOf(direct),
+      ...(record.endedAt !== direct.endedAt && { digest: record.digest }),
+    }).map((each) => `direct run: ${each}`),
   ];
 }
 

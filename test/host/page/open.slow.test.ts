@@ -30,7 +30,7 @@ test('a report links to the page only if it was written, and the page includes t
   expect(alone).not.toContain('page.html');
   const { files, digest } = run(...args, '--open');
   expect(read(files.report)).toContain('<a href="./page.html">Edit and rerun this scenario in the browser');
-  write('b.yaml', JSON.parse(/id="opened">(.*?)<\/script>/.exec(read(files.page))![1]!).starts[0].text);
+  write('b.yaml', JSON.parse(/id="opened">(.*?)<\/script>/.exec(read(files.page))![1]!).original.text);
   expect(run('b.yaml', '--no-report').digest).toBe(digest);
 });
 

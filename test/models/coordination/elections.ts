@@ -28,6 +28,7 @@ ${
   rolloutAt === undefined
     ? ''
     : `    versions: { v2: {} }
+    lifecycle: { start: 0s }
   deploy: { model: releases/rollout, params: { group: workers, version: v2, at: ${rolloutAt}s } }`
 }
 faults: [ ${faults.map((fault) => `{ ${fault} }`).join(', ')} ]

@@ -17,9 +17,13 @@ export function unmeasuredReasons(scenario: PlannedScenario, metrics: Metrics): 
   return clients.length === 0 ? [] : [{ kind: 'unmeasured clients', clients }];
 }
 
-/** Whether the file lets the group send in the measured period. One that only fills a store before it does not count. */
-const isDue = (group: ClientGroup, { warmUp, duration }: PlannedScenario): boolean =>
+/**
+ * Whether the file lets the group send in the measured period. One that only fills a store before it does not count, and nor does
+ * a rare one, for which a run is continued.
+ */
+const isDue = (group: ClientGroup, { warmUp, duration, timing }: PlannedScenario): boolean =>
   group.maxOperations === Infinity &&
   group.script === undefined &&
   group.schedule === undefined &&
-  plannedOperations(group, Math.max(warmUp, group.from), Math.min(duration, group.until)) > 0;
+  plannedOperations(group, Math.max(warmUp, group.from), Math.min(duration, group.until)) >
+    (timing?.isContinued ? 1 : 0);
