@@ -25,5 +25,9 @@ const isDue = (group: ClientGroup, { warmUp, duration, timing }: PlannedScenario
   group.maxOperations === Infinity &&
   group.script === undefined &&
   group.schedule === undefined &&
-  plannedOperations(group, Math.max(warmUp, group.from), Math.min(duration, group.until)) >
+  plannedOperations(unbatched(group), Math.max(warmUp, group.from), Math.min(duration, group.until)) >
     (timing?.isContinued ? 1 : 0);
+
+/** The group with one arrival for each of its batches. */
+const unbatched = (group: ClientGroup): ClientGroup =>
+  group.arrivals.kind === 'batches' ? { ...group, arrivals: group.arrivals.of } : group;
