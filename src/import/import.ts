@@ -76,7 +76,11 @@ function guessCounts(draft: Draft): void {
   for (const group of draft.keys(['nodes'])) {
     const isLimited = draft
       .keys(['nodes', group, 'params'])
-      .some((key) => key === 'cores' || key === 'threads');
+      .some(
+        (key) =>
+          (key === 'cores' || key === 'threads') &&
+          draft.get(['nodes', group, 'params', key]) !== 'unlimited',
+      );
     if (isLimited && draft.get(['nodes', group, 'count']) === undefined)
       draft.guess(['nodes', group, 'count'], `The files show no more than one node of ${group}.`);
   }
@@ -89,6 +93,7 @@ function applyStated(draft: Draft, option: keyof typeof STATED, text: string): v
     draft.keys(['nodes', group, 'calls']).map((callee) => `${group}.${callee}`);
   const known = of === 'group' ? groups : groups.flatMap(callsOf);
   const [name = '', value = ''] = text.split('=');
+  const isUnlimited = value === 'unlimited' && (option === 'cores' || option === 'threads');
   if (!known.includes(name)) {
     const hint = didYouMean(name, known);
     const names = known.length === 0 ? 'the files show none' : oneOf(known);
@@ -96,12 +101,13 @@ function applyStated(draft: Draft, option: keyof typeof STATED, text: string): v
       `--${option} ${text}: expected a ${of} before "=": ${names}${hint ? `; ${hint}` : ''}`,
     );
   }
-  if (option === 'timeout' ? value === '' : !/^[1-9]\d*$/.test(value))
+  if (option === 'timeout' ? value === '' : !isUnlimited && !/^[1-9]\d*$/.test(value))
     throw new UsageError(
       `--${option} ${text}: expected ${option === 'timeout' ? 'a duration' : 'a whole number'} after "="`,
     );
   const [group = '', callee] = name.split('.');
-  const written = option === 'timeout' ? value : option === 'pool' ? `pool(${value})` : Number(value);
+  const written =
+    option === 'timeout' ? value : option === 'pool' ? `pool(${value})` : isUnlimited ? value : Number(value);
   draft.set(
     ['nodes', group, ...(callee === undefined ? [] : ['calls', callee]), ...path],
     written,

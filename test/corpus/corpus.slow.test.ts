@@ -37,7 +37,7 @@ function disagreement(path: string, answer: string): string | undefined {
   if (undecidedIn(result).length > 0) return undecidedIn(result).join('; ');
   const printed = result.verdict?.toUpperCase() ?? result.answer?.number;
   const asked = /^asks for (\S+)$/.exec(answer)?.[1];
-  if (printed === undefined)
+  if (printed === undefined || (asked && printed === 'INCONCLUSIVE'))
     return asked && (stdout + stderr).includes(asked) ? undefined : `no answer: ${stdout}${stderr}`;
   const sought = /^finds (.+)$/.exec(answer)?.[1];
   if (sought !== undefined) {

@@ -16,7 +16,7 @@ export type Test = (value: number) => Procedure<boolean>;
  * @param passes the verdict, which confirms the result
  */
 export function* turningPoint(
-  { unit }: FactWatch,
+  { unit, favourable }: FactWatch,
   [bad, good]: readonly [number, number],
   seemsToPass: Test,
   passes: Test,
@@ -30,7 +30,7 @@ export function* turningPoint(
   const towardsGood = (value: number, factor: number) =>
     good > bad
       ? Math.min(good, Math.max(rounded(value * factor), unit === 'count' ? value + 1 : 0))
-      : Math.max(good, rounded(value / factor));
+      : Math.max(good || favourable, rounded(value / factor));
   let failing = bad;
   let passing = good;
   for (let i = 0; i < INPUTS.stepsMax; i++) {
