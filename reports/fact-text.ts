@@ -1,5 +1,5 @@
 /** Asks for the facts on which a verdict would rest. */
-import type { FactQuestion, SearchQuestion } from '../src/analysis/results/facts.js';
+import { type FactQuestion, isCost, type SearchQuestion } from '../src/analysis/results/facts.js';
 
 const all = (parts: readonly string[]): string => new Intl.ListFormat('en-GB').format(parts);
 
@@ -13,7 +13,7 @@ export const factsCause = (questions: readonly FactQuestion[]): string =>
 export function factsAdvice(questions: readonly FactQuestion[]): string {
   const lines = questions.map(({ setting, passesWith, unit, low, high }) => {
     const key = setting.lastIndexOf('.');
-    const value = passesWith ?? (unit === 'duration' ? low : high);
+    const value = passesWith ?? (isCost(unit) ? low : high);
     return `"${setting.slice(key + 1)}: ${value}" under ${setting.slice(0, key)}`;
   });
   return `State the real ${questions.length > 1 ? 'values' : 'value'}, as in ${all(lines)}`;
@@ -41,6 +41,6 @@ const rarityOf = ({ isBeyondRange, low, high }: FactQuestion): string =>
 function conditionOf(question: FactQuestion): string {
   const { unit, group, noun, passesWith } = question;
   if (unit !== 'count')
-    return `${subjectOf(question)} is at ${unit === 'duration' ? 'most' : 'least'} ${passesWith}`;
+    return `${subjectOf(question)} is at ${isCost(unit) ? 'most' : 'least'} ${passesWith}`;
   return `a node of ${group} has at least ${passesWith!.replace(/\D/g, '')} ${noun}`;
 }

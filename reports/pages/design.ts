@@ -15,6 +15,7 @@ import { failureAbove, loadText } from '../charts/limit-text.js';
 import { distantFailureOf } from '../charts/sizing.js';
 import { evidenceText, roughTime } from '../charts/stability-text.js';
 import { capital } from '../charts/text.js';
+import { searchQuestionText } from '../fact-text.js';
 import { notReachedText, timeText, whenText } from '../follow-up-text.js';
 import { reasonFact, warningTexts } from '../reason-text.js';
 import { adviceRemarks } from './advice.js';
@@ -256,6 +257,7 @@ function headroomText({ run, limit, missing }: DesignResult): string {
     .flatMap(({ number, reasons }) => (number <= stated ? reasons : []))
     .find((each) => each.kind === 'guard');
   if (guard && (held ?? 0) <= stated) return `Not measured, because runs ${guard.why}`;
+  if (limit.unstated) return `Not known. ${searchQuestionText(limit.unstated)}`;
   if (held === null) return 'None. No tested load is shown to meet the objectives';
   const share = Math.round(100 * (held / stated - 1));
   const isExact = failureAbove(limit) !== undefined && !distantFailureOf(limit) && !limit.interrupted;

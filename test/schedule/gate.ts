@@ -33,7 +33,7 @@ const COMMANDS = {
 
 /** Real Redis, PostgreSQL and Chromium. */
 const SERVERS = {
-  'host/fleet': ['files', 'search'],
+  'host/fleet': ['files'],
   'host/page': ['browser', 'open'],
   'host/postgres': ['hunt', 'scenarios', 'server'],
   'models/caching/redis': ['clients', 'differential'],
@@ -59,6 +59,7 @@ const CHEAPEST = {
   'experiment/search/size': ['effect', 'interrupted'],
   'experiment/verdict': ['rules', 'variants'],
   'experiment/verdict/bounds': ['guards'],
+  'experiment/verdict/inputs': ['facts'],
   'experiment/verdict/statistics': ['tails'],
   'experiment/verdict/steadiness': ['growth'],
   'host/programs': ['models', 'shapes'],

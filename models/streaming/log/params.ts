@@ -85,7 +85,12 @@ const definitions = {
     '0s',
     'Time from an event to its publication. It is subtracted from the record’s timestamp, so records can be out of order in event time',
   ),
-  recordSize: size('1KB', 'Size of a record'),
+  recordSize: asFact(size('1KB', 'Size of a record'), {
+    range: ['1KB', '1MB'],
+    source:
+      'Kafka accepts about 1 MB by default. The upper end that is tested is the largest `requestSize` of the file',
+    noun: 'record size',
+  }),
   throughput: asFact(
     bandwidth(
       '200MB/s',

@@ -5,10 +5,11 @@ const question = record('An unstated fact whose ordinary values give different v
   setting: text('The path at which the file can state it, as for --set.'),
   group: text('The node group.'),
   noun: text('What the fact is called.'),
-  unit: oneOf('More of a count or a bandwidth is favourable, and less of a duration.', [
+  unit: oneOf('More of a count or a bandwidth is favourable, and less of a duration or a size.', [
     'count',
     'bandwidth',
     'duration',
+    'size',
   ]),
   assumed: text('The value with which the metrics were measured, in the notation of scenario files.'),
   low: text('The lowest ordinary value.'),
@@ -33,3 +34,6 @@ export const searchQuestion = record(
 
 export type SearchQuestion = TypeOf<typeof searchQuestion>;
 export type FactQuestion = TypeOf<typeof question>;
+
+/** Whether less of a fact is favourable. */
+export const isCost = (unit: FactQuestion['unit']): boolean => unit === 'duration' || unit === 'size';

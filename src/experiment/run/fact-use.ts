@@ -24,8 +24,10 @@ const UNKNOWN: FactUse = { load: Infinity, delay: Infinity };
 export function useOfFact(group: string, watch: FactWatch, record: RunRecord): FactUse {
   const { seenIn, unit, unfavourable } = watch;
   if (seenIn === undefined) return UNKNOWN;
-  if (seenIn === STARTS)
-    return record.deployments?.find((of) => of.group === group)?.starts ? UNKNOWN : UNUSED;
+  if (seenIn === STARTS) {
+    const { starts = 0 } = record.deployments?.find((of) => of.group === group) ?? {};
+    return starts > 0 || record.pods?.some((of) => of.group === group && of.killCount > 0) ? UNKNOWN : UNUSED;
+  }
   if (seenIn === TRAFFIC.name) {
     const bytes = (isRecorded(record, TRAFFIC) && resultOf(record, TRAFFIC).get(group)) || 0;
     const delay = (bytes * SECOND) / unfavourable;

@@ -1,10 +1,13 @@
 /** The facts that a file leaves out, and the same scenario with other values of them. */
 
+import { isCost } from '../../analysis/results/facts.js';
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import { type Distribution, dividedBy, mean, printDistribution } from '../../language/distributions/index.js';
 import { parseQuantity } from '../../language/quantity.js';
+import { notation } from '../../language/quantity-format.js';
+import { defaultsOf } from '../../language/read-settings.js';
 import type { Fact } from '../../model/facts.js';
-import { STARTS } from '../../sim/deployments/lifecycle.js';
+import { LIFECYCLE, STARTS } from '../../sim/deployments/lifecycle.js';
 import { NETWORK } from '../../sim/world/wire/sizes.js';
 import type { Expectation } from '../expectations/index.js';
 import type { NodeGroup, Scenario } from '../scenario.js';
@@ -31,14 +34,19 @@ export const occupies = (time: UnstatedFact, capacity: UnstatedFact): boolean =>
  */
 export function watchOfFact({ range, seenIn, noun }: Fact, kind: unknown, value: unknown): FactWatch {
   // A structured fact is an amount of CPU, which is tested in whole cores.
-  const unit = kind === 'count' || kind === 'structured' ? 'count' : kind === 'bandwidth' ? kind : 'duration';
+  const unit =
+    kind === 'count' || kind === 'structured'
+      ? 'count'
+      : kind === 'bandwidth' || kind === 'size'
+        ? kind
+        : 'duration';
   const [low, high] = range.map((end) => {
     const read =
       unit === 'count' ? ({ ok: true, value: Number(end) } as const) : parseQuantity(unit, String(end));
     if (read.ok && read.value > 0) return read.value;
     throw new TypeError(`the range of a fact needs a ${unit} above zero, but has ${end}`);
   }) as [number, number];
-  const [unfavourable, favourable] = unit === 'duration' ? [high, low] : [low, high];
+  const [unfavourable, favourable] = isCost(unit) ? [high, low] : [low, high];
   const distribution = distributionOf(value);
   const ordinary = distribution ? mean(distribution) : typeof value === 'number' ? value : Infinity;
   return { kind: 'fact', unit, ordinary, unfavourable, favourable, seenIn, noun };
@@ -55,16 +63,32 @@ export function withFactValues<S extends Scenario>(scenario: S, values: readonly
       group,
     );
   const expect = scenario.expect.map((each) => values.reduce(withResourceOf, each));
-  return { ...scenario, nodes: scenario.nodes.map(stating), expect };
+  return {
+    ...scenario,
+    nodes: scenario.nodes.map((group) =>
+      stating(
+        values.some(([fact]) => fact.group === group.name && fact.path[0] === 'lifecycle')
+          ? withLifecycle(group)
+          : group,
+      ),
+    ),
+    expect,
+  };
 }
+
+/** A group of fixed size restarts as a deployment once it has a start time. */
+const withLifecycle = (group: NodeGroup): NodeGroup => ({ lifecycle: defaultsOf(LIFECYCLE), ...group });
 
 /** The value in the notation of scenario files. */
 export function factText([fact, value]: FactValue, { nodes }: Scenario): string {
   const { unit } = fact.watch;
   if (value === Infinity) return 'unlimited';
   if (unit === 'count') return isPool(fact) ? `pool(${value})` : String(value);
-  const own = distributionOf(dataOf(fact, value, nodes.find(({ name }) => name === fact.group)!));
+  const own = distributionOf(
+    dataOf(fact, value, withLifecycle(nodes.find(({ name }) => name === fact.group)!)),
+  );
   if (own && own.kind !== 'constant') return printDistribution(own);
+  if (unit === 'size') return notation(unit, value);
   if (unit === 'bandwidth') return bitsText(8 * value);
   return value < SECOND ? `${value / MILLISECOND}ms` : `${value / SECOND}s`;
 }

@@ -2,9 +2,11 @@
 
 import { printMemory } from '../../language/pod-quantity.js';
 import { printValue } from '../../language/print-settings.js';
+import { defaultsOf } from '../../language/read-settings.js';
 import { leavesOf, type Setting } from '../../language/setting.js';
+import { scalable } from '../../model/control-plane.js';
 import type { Fact } from '../../model/facts.js';
-import { STARTS, startTimeOf } from '../../sim/deployments/lifecycle.js';
+import { LIFECYCLE, STARTS, startTimeOf } from '../../sim/deployments/lifecycle.js';
 import { THREADS } from '../../sim/pods/resources.js';
 import { TRAFFIC_OF_NODES } from '../../sim/world/wire/sizes.js';
 import { NODE } from '../keys/node.js';
@@ -24,17 +26,25 @@ export function unstatedNodeKeys(
   const sizes = [...(sizesIn(scenario, models)?.values() ?? [])];
   const hasSizes = sizes.some((each) => each.requestSize ?? each.responseSize);
   return scenario.nodes.flatMap((group) =>
-    leavesOf(NODE, group).flatMap(([key, setting]): Unstated[] => {
+    leavesOf(NODE, withRestarts(group, models)).flatMap(([key, setting]): Unstated[] => {
       const path = key.split('.');
       if (!(setting.fact ?? setting.evidence) || isStated('nodes', group.name, ...path)) return [];
       // Without sizes, a message takes no bandwidth.
       if (setting.fact?.seenIn === TRAFFIC_OF_NODES && !hasSizes) return [];
       const fact = setting.fact?.seenIn === STARTS ? startFactOf(group, scenario, models) : setting.fact;
-      const own = fact ? ofFact(setting, fact, path, group) : ofWaitingMemory(group, models);
+      const own = fact
+        ? ofFact(setting, fact, path, withRestarts(group, models))
+        : ofWaitingMemory(group, models);
       return own ? [{ section: 'nodes', group: group.name, path, ...own }] : [];
     }),
   );
 }
+
+/** A group of fixed size that can run out of memory restarts at once, unless it states a start time. */
+const withRestarts = (group: NodeGroup, models: Models): NodeGroup =>
+  group.lifecycle || !group.runtime?.memory || !scalable.of(models.get(group.model))
+    ? group
+    : { ...group, lifecycle: { ...defaultsOf(LIFECYCLE), start: { kind: 'constant', value: 0 } } };
 
 function startFactOf({ name, model }: NodeGroup, { nodes }: Scenario, models: Models): Fact {
   const isOnDemand = nodes.some((each) => {

@@ -1,10 +1,12 @@
 /** The unstated parameters of a node group that limit its work, or that are facts. */
 
+import { mean } from '../../language/distributions/index.js';
 import { connectionLimit } from '../../model/connections.js';
 import { defaultRules, type Evidence } from '../../model/defaults.js';
 import { CORES_FACT, type Fact } from '../../model/facts.js';
 import type { ParamSpec } from '../../model/params.js';
 import { poolNameOf } from '../../sim/calls/limit.js';
+import type { Sizes } from '../../sim/world/wire/sizes.js';
 import { unusedParams } from '../applies-when.js';
 import { groupsNamed } from '../called-groups.js';
 import { paramTree } from '../print.js';
@@ -32,7 +34,7 @@ export const unknownPools = ({ nodes, unknown = [] }: Scenario): readonly Unstat
 
 export function unstatedParams(
   group: NodeGroup,
-  { nodes, unknown = [] }: Scenario,
+  { nodes, clients, unknown = [] }: Scenario,
   models: Models,
   isStated: IsStated,
 ): readonly Unstated[] {
@@ -74,6 +76,7 @@ export function unstatedParams(
       (capacity === Infinity && (isHardware || isUnknown)
         ? { ...(isHardware ? CORES_FACT : UNKNOWN_LIMIT), ...(resource && { seenIn: resource }) }
         : undefined);
+    if (own && kind === 'size') return watchOfSize(own, Number(capacity), [...nodes, ...clients]);
     if (own)
       return unused.includes(param)
         ? undefined
@@ -91,4 +94,13 @@ export function unstatedParams(
     const values = hunt !== undefined && { values: { ordinary: params[param], hunt } };
     return [{ section: 'nodes', group: name, path: ['params', param], text, ...values, watch }];
   });
+}
+
+/** Data keeps its size, so a record may be as large as the largest request. In a file without larger ones, the default stands. */
+function watchOfSize(fact: Fact, ordinary: number, groups: readonly Sizes[]): Watch | undefined {
+  const sizes = groups.flatMap(({ requestSize = {} }) => Object.values(requestSize).map(mean));
+  const unfavourable = Math.ceil(Math.max(0, ...sizes));
+  return unfavourable > ordinary
+    ? { ...watchOfFact(fact, 'size', ordinary), favourable: ordinary, unfavourable }
+    : undefined;
 }

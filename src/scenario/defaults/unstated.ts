@@ -14,10 +14,10 @@ export interface Unstated {
   readonly watch?: Watch | undefined;
 }
 
-/** A fact with its values, as a count, in bytes per second or in ns. See `model/facts.ts`. */
+/** A fact with its values, as a count, in bytes per second, in ns or in bytes. See `model/facts.ts`. */
 export interface FactWatch extends Record<'seenIn' | 'noun', string | undefined> {
   readonly kind: 'fact';
-  readonly unit: 'count' | 'bandwidth' | 'duration';
+  readonly unit: 'count' | 'bandwidth' | 'duration' | 'size';
   /** The value that is simulated. For a distribution it is the mean. */
   readonly ordinary: number;
   readonly unfavourable: number;

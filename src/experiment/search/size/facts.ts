@@ -58,14 +58,18 @@ function usesIn({ trial: { scenario, evaluator } }: TestedValue['evaluation']) {
 export const exceedsFacts = ({ evaluation }: TestedValue): boolean =>
   usesIn(evaluation).some(({ fact, load }) => fact.watch.ordinary === Infinity && load > INPUTS.overload);
 
-/** The question takes the place of the answer, and of each verdict that would rest on the same facts. */
+/** The question takes the place of the answer. The other values that passed were not checked, so they are left out. */
 export function withQuestion<
-  S extends Pick<SizingStep, 'verdict' | 'reasons'>,
-  R extends { readonly variants: readonly S[] },
+  S extends Pick<SizingStep, 'text' | 'verdict' | 'reasons'>,
+  R extends { readonly variants: readonly S[]; readonly answer: S | null },
 >(result: R, unstated: SearchQuestion): R {
   const reasons = [{ kind: 'unstated facts', facts: unstated.facts }] as const;
-  const variants = result.variants.map((each) =>
-    each.verdict === 'pass' ? { ...each, verdict: 'inconclusive', reasons } : each,
+  const variants = result.variants.flatMap((each) =>
+    each.verdict !== 'pass'
+      ? each
+      : each.text === result.answer?.text
+        ? { ...each, verdict: 'inconclusive', reasons }
+        : [],
   );
   const { crossing: _, ...rest } = result as R & { readonly crossing?: unknown };
   return { ...(rest as R), answer: null, nextCheaper: null, variants, unstated };

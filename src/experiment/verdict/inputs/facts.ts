@@ -7,7 +7,7 @@
  */
 
 import type { Assumed } from '../../../analysis/results/assumed.js';
-import type { FactQuestion } from '../../../analysis/results/facts.js';
+import { type FactQuestion, isCost } from '../../../analysis/results/facts.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import type { ExpectationResult } from '../../../analysis/results/result.js';
 import {
@@ -105,7 +105,7 @@ const isObjection = (reason: Reason): boolean => reason.kind !== 'expectation' |
 
 /** Whether the range of a fact has values that could overturn a verdict. */
 export function canMove({ watch }: UnstatedFact, verdict: 'pass' | 'fail'): boolean {
-  const isBetter = (a: number, b: number) => (watch.unit === 'duration' ? a < b : a > b);
+  const isBetter = (a: number, b: number) => (isCost(watch.unit) ? a < b : a > b);
   return verdict === 'pass'
     ? isBetter(watch.ordinary, watch.unfavourable)
     : !watch.isOfProduct && isBetter(watch.favourable, watch.ordinary);

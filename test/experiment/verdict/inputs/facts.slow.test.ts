@@ -156,3 +156,26 @@ test('a pool that is listed as unknown is asked for', () => {
     { setting: POOL, passesWith: expect.stringMatching(/^pool\([67]\)$/) },
   ]);
 });
+
+test('a group of fixed size that is killed for its memory is asked for its start time', () => {
+  const leaking = (leak: string) =>
+    file(
+      `api: { model: service, resources: { limits: { memory: 512Mi } }, runtime: { memory: { base: 200Mi, leak: ${leak} } }, params: { operations: [ wait 5ms ] } }`,
+      'arrivals: poisson(2/s)',
+      'availability(users) > 99%',
+      'continue: false',
+    );
+  expect(verdictOf(leaking('20Mi/min'), { duration: '30min' }).asked).toEqual(['nodes.api.lifecycle.start']);
+  expect(verdictOf(leaking('1Ki/h'), { duration: '30min' }).verdict).toBe('pass');
+});
+
+test('a log is asked for its record size if the requests are too large for it', () => {
+  const publishing = (size: string) =>
+    file(
+      'api: { model: log, bandwidth: unlimited, params: { throughput: 20MB/s } }',
+      `arrivals: poisson(100/s), requestSize: ${size}`,
+      'p99(users) < 500ms',
+    );
+  expect(verdictOf(publishing('900kB')).asked).toEqual(['nodes.api.params.recordSize']);
+  expect(verdictOf(publishing('20kB')).verdict).toBe('pass');
+});
