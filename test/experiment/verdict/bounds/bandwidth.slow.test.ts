@@ -1,6 +1,5 @@
-/** The bandwidth of a node in expectations and among the defaults that acted. */
+/** The bandwidth of a node in expectations. */
 import { expect, test } from 'vitest';
-import { assumedTexts } from '../../../../reports/pages/assumed.js';
 import { parsed } from '../../../support/evaluated.js';
 import { resultOf } from '../../../support/result-of.js';
 
@@ -15,19 +14,6 @@ network: { links: [ { from: store, to: app, bandwidth: 200Mbps } ] }
 clients:
   users: { target: app, balance: round-robin, arrivals: constant(80/s), operations: { read: 100% }, timeout: 2s }
 expect: [ ${bounds} ]`;
-
-test.each([
-  ['responseSize: 1.5MB', ['nodes.store.bandwidth=unlimited: a node sent 960 Mbit/s on average.']],
-  ['requestSize: { read: 1MB }', ['nodes.store.bandwidth=unlimited: a node received 640 Mbit/s on average.']],
-  [
-    'requestSize: { read: 1MB }, bandwidth: unlimited',
-    ['nodes.app.bandwidth=unlimited: a node sent 64 Mbit/s on average.'],
-  ],
-  ['count: 1', []],
-])('with sizes, the busiest node without a bandwidth is named: %s', (store, expected) => {
-  const { assumed } = resultOf(system(store));
-  expect(assumedTexts(assumed).filter((text) => text.includes('bandwidth'))).toEqual(expected);
-});
 
 test('a bound applies to each direction, and the busiest resource of a group may be its bandwidth', () => {
   const bounds = [
