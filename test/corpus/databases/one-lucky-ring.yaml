@@ -4,7 +4,7 @@
 duration: 10min
 warmUp: 10s
 nodes:
-  kv: { model: partitioning/sharded-store, count: 5, params: { partitioner: ring, virtualNodes: 15, slots: 256, service: 400ms, heartbeat: 1s, nodeTimeout: 10s } }
+  kv: { model: partitioning/sharded-store, count: 5, params: { partitioner: ring, virtualNodes: 15, slots: 256, cores: 1, service: 400ms, heartbeat: 1s, nodeTimeout: 10s } }
 clients:
   app: { target: kv, arrivals: poisson(4/s), operations: { read: 100% }, balance: by-key, timeout: 60s }
 expect:

@@ -13,7 +13,7 @@ nodes:
   db:
     model: postgres
     count: 3
-    params: { cores: 4, replication: async, service: { read: exponential(4ms), write: exponential(10ms) } }
+    params: { cores: 4, replication: async, servicePerReplica: 0ms, service: { read: exponential(4ms), write: exponential(10ms) } }
 clients:
   users: { target: api, arrivals: poisson(1000/s), operations: { read: 80%, write: 20% }, keys: uniform(1M) }
 expect:

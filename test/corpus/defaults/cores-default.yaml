@@ -1,6 +1,7 @@
 # Command: run
-# Answer: PASS
-# Because: no queue, 152ms; 1.5 cores, so size should ask
+# Answer: asks for nodes.api.params.cores
+# Because: 10/s x 150 ms = 1.5 cores, and the file does not say how many a node has.
+# Corrected: A pass would rest on the unstated cores.
 duration: 20s
 nodes:
   api: { model: service, params: { operations: [ compute 150ms ] } }
