@@ -14,7 +14,7 @@ nodes:
   web:
     model: caching/service
     params: { operations: [ call db ], upstream: db, ttl: 8s, stampede: single-flight, start: cold }
-  db: { model: service, params: { kind: store, threads: 8, operations: [ compute lognormal(p50=15ms, p99=30ms) ] } }
+  db: { model: service, params: { kind: store, threads: 8, cores: unlimited, operations: [ compute lognormal(p50=15ms, p99=30ms) ] } }
 network: { latency: 0.25ms }
 clients:
   users: { target: web, arrivals: poisson(1200/s), operations: { read: 100% }, keys: uniform(200) }

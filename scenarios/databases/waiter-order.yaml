@@ -15,7 +15,7 @@ nodes:
     params: { operations: [ call db ] }
     calls:
       db: { like: go-sql@1.26, limit: pool(2), deadline: 1s }
-  db: { model: database, params: { service: 100ms } }
+  db: { model: database, params: { cores: unlimited, service: 100ms } }
 clients:
   users: { target: api, arrivals: constant(40/s), operations: { read: 100% }, timeout: 2s }
 expect:

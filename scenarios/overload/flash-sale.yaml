@@ -13,7 +13,7 @@ nodes:
   door:
     model: traffic/gateway
     params: { upstream: shop, algorithm: leaky-bucket, limit: 85, period: 1s, burst: 3000, timeout: 2s }
-  shop: { model: service, params: { threads: 4, operations: [ compute exponential(40ms) ] } }
+  shop: { model: service, params: { threads: 4, cores: unlimited, operations: [ compute exponential(40ms) ] } }
 network: { latency: 5ms }
 clients:
   buyers:

@@ -11,7 +11,7 @@ duration: 35s
 nodes:
   api:
     model: service
-    params: { threads: 4, queueLimit: 40, shed: by-priority, operations: [ compute exponential(20ms) ] }
+    params: { threads: 4, cores: unlimited, queueLimit: 40, shed: by-priority, operations: [ compute exponential(20ms) ] }
 network: { latency: 0.5ms }
 clients:
   checkout: { target: api, priority: 0, arrivals: poisson(50/s), operations: { buy: 100% } }

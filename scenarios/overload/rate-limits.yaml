@@ -12,7 +12,7 @@ nodes:
   gateway:
     model: traffic/gateway
     params: { upstream: api, limitPer: tenant, limit: 100, period: 1s, burst: 20 }
-  api: { model: service, params: { threads: 4, operations: [ compute exponential(20ms) ] } }
+  api: { model: service, params: { threads: 4, cores: unlimited, operations: [ compute exponential(20ms) ] } }
 network: { latency: 0.5ms }
 clients:
   quiet: { target: gateway, arrivals: poisson(50/s), timeout: 1s, operations: { read: 100% } }

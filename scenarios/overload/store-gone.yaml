@@ -13,7 +13,7 @@ nodes:
     count: 3
     params: { upstream: api, limitPer: tenant, limit: 90, burst: 30, limiterStore: counters, onStoreFailure: local, divide: true }
   counters: { model: traffic/limiter-store }
-  api: { model: service, params: { threads: 4, operations: [ compute exponential(20ms) ] } }
+  api: { model: service, params: { threads: 4, cores: unlimited, operations: [ compute exponential(20ms) ] } }
 network: { latency: 0.5ms }
 clients:
   users: { target: gateway, arrivals: poisson(40/s), timeout: 1s, operations: { read: 100% } }

@@ -14,7 +14,7 @@ nodes:
   gateway: { model: traffic/gateway, params: { upstream: api, limit: unlimited } }
   api:
     model: service
-    params: { threads: 8, queueLimit: 200, discipline: fair, operations: [ compute exponential(20ms) ] }
+    params: { threads: 8, cores: unlimited, queueLimit: 200, discipline: fair, operations: [ compute exponential(20ms) ] }
 network: { latency: 0.5ms }
 clients:
   users: { target: gateway, arrivals: poisson(500/s), keys: "hot(51, 1, 90%)", operations: { read: 100% } }
