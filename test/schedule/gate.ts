@@ -5,14 +5,13 @@ const FIRST_USE = {
   corpus: ['corpus'],
   docs: ['readme', 'reference'],
   'host/testing': ['matchers', 'outside', 'property'],
-  packaging: ['package', 'ways-to-install'],
+  packaging: ['package'],
 };
 
 /** With the servers' tests below, these have a case of each command. */
 const COMMANDS = {
   'experiment/search/calibrate': ['calibrate'],
   'host/cli': [
-    'answer-first',
     'check-options',
     'cli',
     'determinism',
@@ -59,7 +58,6 @@ const CHEAPEST = {
   'experiment/search/size': ['effect', 'interrupted'],
   'experiment/verdict': ['rules', 'variants'],
   'experiment/verdict/bounds': ['guards'],
-  'experiment/verdict/inputs': ['facts'],
   'experiment/verdict/statistics': ['tails'],
   'experiment/verdict/steadiness': ['growth'],
   'host/programs': ['models', 'shapes'],
