@@ -127,5 +127,6 @@ test('the confirmation of a remedy runs each fresh seed once, although the failu
     runnerOf({ ...executor, run }),
   );
   expect(result.advice).toMatchObject([{ set: { 'nodes.postgres.params.cores': '5' }, verdict: 'pass' }]);
-  expect(seeds).toEqual(freshSeeds(FLOOR.seeds));
+  // One more run tests the unfavourable end of the disk's sync time.
+  expect(seeds).toEqual([...freshSeeds(FLOOR.seeds), ...freshSeeds(1)]);
 });

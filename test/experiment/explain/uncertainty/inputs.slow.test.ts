@@ -69,10 +69,12 @@ describe('the syntax', () => {
     expect(numbers('fail 2% of 366')).toEqual([2]);
   });
 
-  it('makes a search name an unknown setting, unless the search varies it', () => {
-    const notes = (vary: string) => withInputNotes({ notes: [] }, scenario, [vary]).notes.join();
-    expect(notes('nodes.api.count')).toContain('ignores nodes.api.params.cores');
-    expect(notes('nodes.api.params.cores=1..8')).not.toContain('ignores');
+  it('makes a search name an unknown setting that is no fact, unless the search varies it', () => {
+    const TIMEOUT = 'clients.users.timeout';
+    const own = { ...scenario, unknown: [...scenario.unknown!, TIMEOUT] };
+    const notes = (vary: string) => withInputNotes({ notes: [] }, own, [vary]).notes.join();
+    expect(notes('nodes.api.count')).toMatch(/depends on a guess.*timeout/);
+    expect(notes(`${TIMEOUT}=1s..8s`)).not.toContain('guess');
   });
 
   it('makes a search that was stopped early name that as the reason for exact inputs', () => {
