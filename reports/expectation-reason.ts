@@ -129,6 +129,7 @@ export function slownessText(runsNeeded: number, runs = runsNeeded): string {
 
 /** What the line of a bound adds to its value if the verdict is weaker than it looks, or open. */
 export const caveatText = (result: ExpectationResult): string =>
+  (result.metric?.isLongRun ? ' in the long run' : '') +
   doubtText(result) +
   outageText(result.metric?.period) +
   (result.metric?.outage_s

@@ -1,7 +1,19 @@
 /** Says how long the runs were, and what was tried beyond them. The texts have no capital letter or full stop of their own. */
-import { formatCount, formatDuration, formatNumber, formatRatio, trimZeros } from '../src/analysis/format.js';
+import {
+  formatCount,
+  formatDuration,
+  formatNumber,
+  formatRatio,
+  roughTime,
+  trimZeros,
+} from '../src/analysis/format.js';
 import { MISS_RATIO } from '../src/analysis/record/stocks.js';
-import type { FollowUp, RunPeriod } from '../src/analysis/results/follow-up.js';
+import {
+  decidingEpisode,
+  type FollowUp,
+  type RunPeriod,
+  type TestedEpisode,
+} from '../src/analysis/results/follow-up.js';
 import type { ReasonOf } from '../src/analysis/results/reason.js';
 import { SECOND } from '../src/kernel/time.js';
 
@@ -35,6 +47,33 @@ export const periodText = (
     .join('; ');
 };
 
+export const rareText = (episode: TestedEpisode): string =>
+  episode.name === 'collapse'
+    ? `a queue at ${episode.group} that chance builds up takes the system down for good after about ${roughTime(episode.every_s)}`
+    : `the ${episode.name} at ${episode.group} comes about every ${roughTime(episode.every_s)}${lengthText(episode)}`;
+
+const lengthText = ({ lasts_s }: TestedEpisode): string =>
+  lasts_s === null
+    ? ', and the system does not recover from it'
+    : lasts_s > 0
+      ? `, and lasts ${roughTime(lasts_s)}`
+      : '';
+
+/** The episodes that matter without deciding the verdict, and a collapse that only an outside trigger may start. */
+export function rareTexts({ episodes = [], vulnerable }: FollowUp = {}): string[] {
+  const byChance = vulnerable?.atLeast_s
+    ? `By chance, that takes at least ${roughTime(vulnerable.atLeast_s)}`
+    : 'No time until that happens by chance could be estimated';
+  return [
+    ...episodes.filter(({ isDeciding }) => !isDeciding).map(rareText),
+    ...(vulnerable
+      ? [
+          `the system is vulnerable: it stays down after ${vulnerable.group} stalls for ${roughTime(vulnerable.stall_s)}. ${byChance}`,
+        ]
+      : []),
+  ];
+}
+
 /** Says when the expectations fail, if they hold at the times of the file. */
 export function lateFailureText({
   heldUntil_s,
@@ -42,7 +81,10 @@ export function lateFailureText({
   shortened,
   projected,
   longerDay,
+  episodes = [],
 }: FollowUp = {}): string | undefined {
+  const episode = decidingEpisode({ episodes });
+  if (episode) return `${rareText(episode)}. These runs force that`;
   if (longerDay?.isMissed)
     return `the expectations hold only in the compressed day. A backlog builds up at the peak and grows with the length of the day, as a day of ${timeText(longerDay.day_s)} has shown`;
   if (moved)
@@ -61,7 +103,16 @@ export function lateFailureText({
 }
 
 /** The same in a few words, for one of several variants. */
-export function whenText({ heldUntil_s, moved, shortened, longerDay }: FollowUp = {}): string | undefined {
+export function whenText({
+  heldUntil_s,
+  moved,
+  shortened,
+  longerDay,
+  episodes = [],
+}: FollowUp = {}): string | undefined {
+  const episode = decidingEpisode({ episodes });
+  if (episode)
+    return `with the ${episode.name} at ${episode.group} ${episode.lasts_s === null ? 'after' : 'every'} ${roughTime(episode.every_s)}`;
   if (longerDay?.isMissed) return 'with a longer day';
   if (moved) return `with the fault at ${timeText(moved.to_s)}`;
   if (heldUntil_s && shortened) return `during ${shortened.names.join(', ')}`;

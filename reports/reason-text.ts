@@ -1,6 +1,13 @@
 /** Turns the reasons for a verdict into sentences, which have no capital letter or full stop of their own. */
 
-import { formatBytes, formatCount, formatDuration, formatInstant, seedList } from '../src/analysis/format.js';
+import {
+  formatBytes,
+  formatCount,
+  formatDuration,
+  formatInstant,
+  roughTime,
+  seedList,
+} from '../src/analysis/format.js';
 import { leakText, secondsText } from '../src/analysis/pod-text.js';
 import type { HuntReason, Reason, ReasonOf } from '../src/analysis/results/reason.js';
 import type { SweepPoint } from '../src/analysis/results/sweep.js';
@@ -24,6 +31,10 @@ export function reasonText(reason: Reason): string {
       return growingReasonText(reason);
     case 'drift':
       return `${driftText(reason)}. To follow it further, raise effort, as in --set effort=4`;
+    case 'rare episode':
+      return `the ${reason.name} at ${reason.group} comes about every ${roughTime(reason.every_s)}, and no run could follow it to its end. To reach it, use --set duration=${reason.durationNeeded_s}s, or raise effort, as in --set effort=4`;
+    case 'near collapse':
+      return `a queue at ${reason.group} that chance builds up takes the system down after about ${roughTime(reason.mean_s)} (at least ${roughTime(reason.low_s)}), which is too close to 30 days to decide. Lower the load, or limit the retries`;
     case 'leak':
       return `${leakText(reason)}, which is after the end of the run. To see the effect, use --set duration=${Math.ceil(LEAK_MARGIN * reason.exhausted_s!)}s`;
     case 'crash loop':

@@ -3,7 +3,13 @@
  * `Past` whether the key was cached at time 0. `plugin/warm-start.ts` creates the `Past` of each node.
  */
 
-import { type Duration, type Json, startParam } from '../../src/model/index.js';
+import {
+  type Duration,
+  type Episode,
+  type EpisodeSpec,
+  type Json,
+  startParam,
+} from '../../src/model/index.js';
 import {
   type Cache,
   type CacheSettings,
@@ -12,6 +18,7 @@ import {
   type Host,
   JsonCache,
 } from '../kit/cache.js';
+import { HotEntries, type Hottest } from './hot-entries.js';
 import { KeySet } from './key-set.js';
 
 /** The counter of evictions. An evicted entry from before the run counts when its key is first used. */
@@ -74,6 +81,8 @@ export interface Past<V = unknown> {
   count?(): number;
   /** Uses to apply before the run, so that the eviction policy reaches its own steady state. `from` is negative. */
   readonly replay?: { readonly from: number; readonly uses: Iterable<PastUse<V>> } | undefined;
+  /** Set if entries expire. */
+  readonly hottest?: Hottest | undefined;
   /** In a pilot run, receives each use of the cache. */
   record?(use: UseKind, place: Place, sample?: Sample<V>): void;
 }
@@ -91,6 +100,8 @@ export interface Format<V> extends Behaviour {
   /** Returns how long a newly stored value stays fresh. `ttl` is the argument of `set`. */
   ttlOf(value: V, ttl: Duration | undefined): Duration;
   restore(recalled: Recalled<V>): Omit<Entry<V>, 'key'>;
+  /** How long before its expiry a lookup may fetch a value again by chance. */
+  earlyBy?(value: V): Duration;
 }
 
 export class StartedCache<V> implements Cache<V> {
@@ -99,6 +110,8 @@ export class StartedCache<V> implements Cache<V> {
   private readonly capacity: number;
   private readonly evicted: () => void;
   private readonly isPilot: boolean;
+  /** A private field is no part of the state that a counterexample shows. */
+  readonly #hot: HotEntries | undefined;
   private past: Past<V> | undefined = undefined;
   /** The names that have been used since the start. `past` is no longer consulted for them. */
   private known: KeySet | undefined = undefined;
@@ -108,7 +121,7 @@ export class StartedCache<V> implements Cache<V> {
   /** Creates the cache of a node. `prepared` is the last argument of `init`. */
   constructor(
     private readonly format: Format<V>,
-    host: Host & { count(name: string): void },
+    host: Host & { count(name: string): void; episode(spec: EpisodeSpec): Episode },
     prepared: unknown,
   ) {
     const past = typeof prepared === 'function' ? ((prepared as Start)(format) as Past<V>) : undefined;
@@ -135,6 +148,41 @@ export class StartedCache<V> implements Cache<V> {
       replay(this, format, use);
     }
     replayedAt = undefined;
+    const hottest = past?.hottest;
+    const hot =
+      hottest &&
+      new HotEntries(hottest, {
+        now: () => host.monotonicClock(),
+        declare: (spec) => host.episode(spec),
+        holds: format.sharding?.holds,
+        age: (key) => this.age(format.nameOf({ space: hottest.space, key })),
+      });
+    this.#hot = hot?.isRare ? hot : undefined;
+  }
+
+  /** Makes an entry as old as it is when lookups begin to refresh it. Returns how long that may take. */
+  private age(name: Json): Duration {
+    const { format, cache } = this;
+    const entry = this.peek(name);
+    if (entry === undefined) return 0;
+    const now = this.clock.monotonicClock();
+    const early = format.earlyBy?.(entry.value) ?? 0;
+    const expiresAt = now + Math.max(early, format.refreshAhead);
+    const storedAt = expiresAt - format.ttlOf(entry.value, format.settings.ttl);
+    const aged = format.restore({ value: entry.value, storedAt, usedAt: now, expiresAt });
+    cache.delete(name);
+    if (aged.expiresAt > now) cache.restore({ key: name, ...aged });
+    return early;
+  }
+
+  /** The key of an entry, if it is among the hottest. */
+  private hotKeyOf(name: Json): number | undefined {
+    const place = this.#hot && this.format.placeOf(name);
+    return place && this.#hot!.has(place) ? place.key : undefined;
+  }
+
+  private dueAt(value: V, expiresAt: Duration): Duration {
+    return expiresAt - Math.max(this.format.earlyBy?.(value) ?? 0, this.format.refreshAhead);
   }
 
   get(name: Json): Entry<V> | undefined {
@@ -160,12 +208,19 @@ export class StartedCache<V> implements Cache<V> {
   set(name: Json, value: V, options?: Parameters<Cache<V>['set']>[2]): boolean {
     if (this.isPilot) this.record('store', name, { value, ttl: this.format.ttlOf(value, options?.ttl) });
     this.learn(name);
+    const hot = this.hotKeyOf(name);
+    if (hot !== undefined) {
+      const fresh = this.format.ttlOf(value, options?.ttl) * (1 - (this.format.settings.jitter ?? 0));
+      this.#hot!.stored(hot, this.dueAt(value, this.clock.monotonicClock() + fresh));
+    }
     return this.cache.set(name, this.shared?.(value) ?? value, options);
   }
 
   delete(name: Json): boolean {
     if (this.isPilot) this.record('delete', name);
     this.learn(name);
+    const hot = this.hotKeyOf(name);
+    if (hot !== undefined) this.#hot!.holdsUntil(hot, -Infinity);
     return this.cache.delete(name);
   }
 
@@ -219,6 +274,8 @@ export class StartedCache<V> implements Cache<V> {
     const recalled =
       place && this.past!.recall(place, this.clock.monotonicClock(), cache.lastCount(), this.evicted);
     if (recalled === undefined) return false;
+    if (this.#hot?.has(place!))
+      this.#hot.holdsUntil(place!.key, this.dueAt(recalled.value, recalled.expiresAt));
     const shared = this.shared?.(recalled.value);
     const own = shared === undefined ? format.restore(recalled) : recalled;
     cache.restore({ key: name, value: shared ?? own.value, expiresAt: own.expiresAt });

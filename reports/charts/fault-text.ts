@@ -41,6 +41,7 @@ const PHRASES: Readonly<Record<string, (parts: Parts) => string>> = {
   clock: ({ subject, option }) => `clock of ${subject} ${option('drift') ? 'drifts' : 'jumps'}`,
   disk: ({ subject, option }) => `disk of ${subject} is ${option('sync') ? 'slow' : 'faulty'}`,
   request: ({ subject, option }) => `${option('f') ?? 'request'} is sent to ${subject}`,
+  force: ({ subject, option }) => `${option('episode') ?? 'episode'} at ${subject}`,
   'hold-next': ({ subject }) => `a message is held (${subject})`,
   'drop-next': ({ subject }) => `a message is lost (${subject})`,
 };

@@ -26,6 +26,7 @@ import { limit } from './limit.js';
 import { margin } from './margin.js';
 import { measures } from './measures.js';
 import { operations } from './operations.js';
+import { rareEpisode } from './rare-episode.js';
 import { scalability } from './scalability.js';
 import { sensitivity } from './sensitivity.js';
 import { sizing } from './sizing.js';
@@ -52,6 +53,7 @@ export type FamilyCharts = readonly {
 export const runCharts = (families: FamilyCharts): readonly Chart[] => [
   sensitivity,
   errorBudgetChart,
+  rareEpisode,
   operations,
   spaceTime,
   dashboard,

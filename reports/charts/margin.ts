@@ -1,5 +1,6 @@
 /** Draws the margin of a design: the smallest trigger that leads to a collapse, against the load. */
 
+import { roughTime } from '../../src/analysis/format.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import { highest, logTicks } from './axes.js';
@@ -7,7 +8,7 @@ import { frame } from './frame.js';
 import { loadText } from './limit-text.js';
 import { group } from './marks.js';
 import { atPixels, outlinedTextsAt, pixelOn, textsAt } from './pixels.js';
-import { marginText, roughTime, shedText, triggerName } from './stability-text.js';
+import { marginText, shedText, triggerName } from './stability-text.js';
 import { INK, OKABE_ITO, SERIES, WIDTH } from './theme.js';
 
 const HEIGHT = 260;

@@ -1,21 +1,13 @@
 /** Writes what `foretell limit` has found about a collapse: the triggers, the load to shed, the margin and the mean time. */
 
 import { aftermathText } from '../../src/analysis/check/collapse.js';
-import { formatDuration, formatNumber, trimZeros } from '../../src/analysis/format.js';
+import { formatDuration, formatNumber, roughTime, trimZeros } from '../../src/analysis/format.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import { type TrialResult, type Trigger, triggerText } from '../../src/analysis/results/stability.js';
 import { greatest } from '../../src/kernel/collect.js';
 import { listed } from '../../src/kernel/text.js';
 import { loadText } from './limit-text.js';
 import { capital } from './text.js';
-
-const YEAR_S = 365.25 * 86_400;
-
-/** Formats a time with two significant digits. */
-export function roughTime(seconds: number): string {
-  const years = Number((seconds / YEAR_S).toPrecision(2));
-  return trimZeros(years < 2 ? formatDuration(seconds * 1e9, 2) : `${formatNumber(years, 2)} years`);
-}
 
 export const collapseOf = ({ stability }: LimitResult): TrialResult | undefined =>
   stability?.trials.find(({ outcome }) => outcome === 'collapses');

@@ -4,7 +4,7 @@ import type { Reason } from '../../src/analysis/results/reason.js';
 import { isOfInvalidRun, isOfSafety, isPending } from '../../src/analysis/results/reason-kinds.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
 import { causeText, dilutionTexts } from '../expectation-reason.js';
-import { notReachedText, whenText } from '../follow-up-text.js';
+import { notReachedText, rareTexts, whenText } from '../follow-up-text.js';
 import { reasonFact, reasonText } from '../reason-text.js';
 import { growthText } from '../steadiness-text.js';
 
@@ -65,6 +65,8 @@ export function briefReason(
   // A verdict needs more confidence than one interval has, so an interval within the bound can leave a value undecided.
   if (main.kind === 'expectation') return shown?.reason?.kind === 'close' ? 'too few runs' : undefined;
   if (main.kind === 'growing backlog') return `the backlog of ${main.backlog.group} grows`;
+  if (main.kind === 'near collapse') return 'it may collapse within 30 days';
+  if (main.kind === 'rare episode') return `the ${main.name} was not reached`;
   if (main.kind === 'drift') return `${main.group} has not settled`;
   if (main.kind === 'no success') return `no operation of ${main.client} succeeds`;
   if (main.kind === 'overcommitted') return 'a machine runs out of memory';
@@ -93,4 +95,8 @@ export const isTabulated = (
 export const stepWarnings = (answer: Step | null, [first]: readonly Step[]): string[] =>
   answer === null
     ? (first?.reasons.filter(isOfInvalidRun).map(reasonText) ?? []).slice(0, 1)
-    : [dilutionTexts(answer.expectations), notReachedText(answer.followUp) ?? []].flat();
+    : [
+        dilutionTexts(answer.expectations),
+        notReachedText(answer.followUp) ?? [],
+        rareTexts(answer.followUp),
+      ].flat();

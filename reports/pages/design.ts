@@ -1,6 +1,6 @@
 /** Composes the design document of a scenario file: summary, system, capacity, latency, failure modes and assumptions. */
 
-import { formatCount } from '../../src/analysis/format.js';
+import { formatCount, roughTime } from '../../src/analysis/format.js';
 import type { Assumption } from '../../src/analysis/results/assumption.js';
 import type { DesignResult } from '../../src/analysis/results/design.js';
 import { budgetText, periodNoun } from '../../src/analysis/results/error-budget.js';
@@ -13,10 +13,10 @@ import { remedyText } from '../advice-text.js';
 import { leadBudget, minutesText } from '../charts/error-budget.js';
 import { failureAbove, loadText } from '../charts/limit-text.js';
 import { distantFailureOf } from '../charts/sizing.js';
-import { evidenceText, roughTime } from '../charts/stability-text.js';
+import { evidenceText } from '../charts/stability-text.js';
 import { capital } from '../charts/text.js';
 import { searchQuestionText } from '../fact-text.js';
-import { notReachedText, timeText, whenText } from '../follow-up-text.js';
+import { notReachedText, rareTexts, timeText, whenText } from '../follow-up-text.js';
 import { reasonFact, warningTexts } from '../reason-text.js';
 import { adviceRemarks } from './advice.js';
 import { assumedInWords } from './assumed.js';
@@ -363,7 +363,9 @@ function mainAssumptions(design: DesignResult): string[] {
           `The capacity holds for the worst values within ${timeText(period.duration_s - period.warmUp_s)}. A longer period has higher peaks, and so a lower capacity.`,
         ]
       : []),
-    ...[run.traffic ?? [], notReachedText(run.followUp) ?? [], warningTexts(run)].flat().map(sentence),
+    ...[run.traffic ?? [], notReachedText(run.followUp) ?? [], rareTexts(run.followUp), warningTexts(run)]
+      .flat()
+      .map(sentence),
     'All numbers come from a simulation with the service times and the load in the appendix. They were not measured on the real system.',
   ];
 }

@@ -9,7 +9,7 @@ import { leadBudget } from '../charts/error-budget.js';
 import { isViolation, leadBound } from '../charts/expectation.js';
 import { joinedRange } from '../charts/text.js';
 import { causeText, caveatText, formatterOf, laterText, variesByRun } from '../expectation-reason.js';
-import { lateFailureText, notReachedText, periodText } from '../follow-up-text.js';
+import { lateFailureText, notReachedText, periodText, rareTexts } from '../follow-up-text.js';
 import { reasonFact, reasonText, warningTexts } from '../reason-text.js';
 import { sqlErrorTexts } from '../sql-error-text.js';
 import { steadinessText } from '../steadiness-text.js';
@@ -89,6 +89,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
       : phases && phaseTable(phases, isViolated),
     findings: [
       ...(late ? [{ ...remark('When', late), rank: -1 }] : []),
+      ...rareTexts(result.followUp).map((text) => remark('Rare', text)),
       ...findingsOf(data, `${explanation} ${isAdvice ? '' : evidence || rest || context}`.trim()),
       ...(result.traffic === undefined ? [] : [remark('Traffic', result.traffic)]),
     ],

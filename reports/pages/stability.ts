@@ -1,6 +1,6 @@
 /** The lines and tables of `foretell limit` about a collapse. */
 
-import { formatCount } from '../../src/analysis/format.js';
+import { formatCount, roughTime } from '../../src/analysis/format.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import { triggerText } from '../../src/analysis/results/stability.js';
 import { quoted } from '../../src/kernel/text.js';
@@ -13,7 +13,6 @@ import {
   meanTimesText,
   outcomeText,
   recoveryText,
-  roughTime,
   shedText,
   triggerName,
 } from '../charts/stability-text.js';

@@ -140,3 +140,12 @@ export function formatNines(share: number): string {
   const zeros = -Number((1 - share).toExponential(1).split('e')[1]);
   return share >= 1 ? '100 %' : `${(100 * share).toFixed(Math.min(7, Math.max(1, zeros - 1)))} %`;
 }
+
+const YEAR_S = 365.25 * 86_400;
+
+/** Formats a time with two significant digits. */
+export function roughTime(seconds: number): string {
+  const years = Number((seconds / YEAR_S).toPrecision(2));
+  const rounded = seconds < 100 ? seconds : Number(seconds.toPrecision(2));
+  return trimZeros(years < 2 ? formatDuration(rounded * 1e9, 2) : `${formatNumber(years, 2)} years`);
+}

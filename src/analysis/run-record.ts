@@ -13,6 +13,7 @@ import type { ResourceMetrics } from './metrics/resource.js';
 import type { Sample } from './metrics/sample.js';
 import type { StationMetrics, VersionUsage } from './metrics/station.js';
 import type { Observed } from './observed.js';
+import type { ImpliedEpisode } from './record/implied-episodes.js';
 import type { KeyTally } from './record/key-tally.js';
 import type { Slices } from './record/slices.js';
 import type { TimeSeries } from './record/time-series.js';
@@ -89,6 +90,8 @@ export interface RunRecord extends Observed {
   readonly misfits?: readonly Misfit[];
   /** The memory and the restarts of the groups that have any. */
   readonly pods?: readonly PodUse[];
+  /** The episodes that the mechanisms have declared. Absent if there are none. */
+  readonly implied?: readonly ImpliedEpisode[];
   readonly pauses?: readonly GcPause[];
   /** The items of the bill, if the scenario has prices. */
   readonly costs?: readonly CostRecord[];

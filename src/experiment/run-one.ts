@@ -7,6 +7,7 @@ import { invariant } from '../kernel/invariant.js';
 import { isStatistical } from '../scenario/expectations/bounded.js';
 import { withoutWindow } from '../scenario/expectations/index.js';
 import type { Models } from '../scenario/source.js';
+import { withSplitting } from './collapse/excursions.js';
 import { runTrials } from './collapse/stable.js';
 import { withEpisodes } from './episodes/episodes.js';
 import { subjectOf } from './explain/chain/subject.js';
@@ -104,7 +105,13 @@ export function evaluateRecord(
     kind: 'finished',
     seed: record.seed,
     summary: {
-      ...withEpisodes(withImpact(summary, scenario, record), scenario, models, record, options),
+      ...withEpisodes(
+        withImpact(withSplitting(summary, scenario, models), scenario, record),
+        scenario,
+        models,
+        record,
+        options,
+      ),
       ...(record.duringOutages && {
         duringOutages: record.duringOutages.map((each, i) =>
           summarise(outagesOf(scenario)[i]!.scenario, each, linearizableObject),

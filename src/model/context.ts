@@ -9,6 +9,7 @@ import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
 import type { CallerConnection, OwnPool, PoolLimits } from './connections.js';
 import type { ControlPlane } from './control-plane.js';
+import type { Episode, EpisodeSpec } from './episode.js';
 import type { Channel, FaultEffect } from './extensions.js';
 import type { Occupancy, ServeOptions, Ticket, WorkOptions } from './job.js';
 import type {
@@ -265,6 +266,8 @@ export interface Context<T extends ModelTypes> {
   occupancy(resource: ResourcesOf<T>): Occupancy;
   /** This node's meter for a resource that the model implements itself. It is created at the first call with that name. */
   meter(spec: MeterSpec): Meter;
+  /** Declares something rare that this node implies, so that a verdict can force it. Call it once after each start. */
+  episode(spec: EpisodeSpec): Episode;
   /**
    * Bounds the memory of a backlog that the modelled system does not limit. Call it with the size of the backlog whenever
    * that grows. Beyond a million items, the run stops after this event, and names `what`, such as `waiting reads`.

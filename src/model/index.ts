@@ -8,6 +8,7 @@ export { invariant } from '../kernel/invariant.js';
 export type { Json } from '../kernel/json.js';
 export { exp, log } from '../kernel/math.js';
 export { shuffleFront } from '../kernel/random.js';
+export type { Threshold, Trip } from '../kernel/threshold.js';
 export type { Duration, Instant } from '../kernel/time.js';
 export { MICROSECOND, MILLISECOND, SECOND } from '../kernel/time.js';
 export { leastConnections, peakEwma } from './balancing/least.js';
@@ -41,6 +42,7 @@ export { dataLossMeasures } from './data-loss.js';
 export { type DefaultRules, defaultRules } from './defaults.js';
 export { type Called, type Demand, demand, type KeyOverlap, type Load, type MeansOf } from './demand.js';
 export { stageMeasures } from './end-to-end.js';
+export type { Episode, EpisodeSpec } from './episode.js';
 export type { Channel, FaultEffect, Meta, MetaSlot, Trait, TraitValue } from './extensions.js';
 export {
   allowsBursts,

@@ -84,6 +84,9 @@ export const createState = (ctx: Ctx, prepared: unknown, placement = unsharded(c
   overdue: new Set(),
 });
 
+/** With xfetch, about one read in 160,000 refreshes an entry this many fetch durations early. */
+const XFETCH_REACH = 12;
+
 const createEntries = (ctx: Ctx, prepared: unknown, { sharding }: Placement): State['entries'] =>
   new StartedCache(
     {
@@ -95,6 +98,8 @@ const createEntries = (ctx: Ctx, prepared: unknown, { sharding }: Placement): St
       nameOf: ({ key }) => key,
       renews: ({ expiresAt }, at) => expiresAt - at < ctx.params.refreshAhead,
       ttlOf: (_value, ttl) => ttl!,
+      earlyBy: ({ took }) =>
+        ctx.params.stampede === 'xfetch' ? XFETCH_REACH * ctx.params.beta * (took ?? 0) : 0,
       restore: ({ value, storedAt, expiresAt }) => ({
         value: { result: value.result, took: value.took, storedAt },
         expiresAt,

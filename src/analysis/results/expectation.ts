@@ -40,6 +40,7 @@ export const metric = record('The metric that an expectation bounds, over all ru
   isRough: mark(
     'Present if the runs are too short to reach a steady state. The interval then includes their bias.',
   ),
+  isLongRun: mark('Present if the value includes the harm of rare episodes, weighted by their rates.'),
   isOfPeriod: mark(
     'Present if faults have an mtbf. The value is then a share of good operations: the lower of its mean and the share that nine periods of ten reach.',
   ),

@@ -1,10 +1,27 @@
 /** The period that was measured, and the further runs on which a verdict rests. */
-import { count, list, mark, number, oneOf, record, type TypeOf, text } from './definition.js';
+
+import { count, list, mark, number, numberOrNull, oneOf, record, type TypeOf, text } from './definition.js';
 
 export const period = record('The times of the runs that the result shows.', {
   warmUp_s: number('The start of the measured period.'),
   duration_s: number('Its end.'),
   isChosen: mark('Present if Foretell chose the duration.'),
+});
+
+const episode = record('Something rare that the design implies, and that runs have forced.', {
+  group: text('The node group or client group that has it.'),
+  name: text('What happens. It is `collapse` if a queue that chance has built up sustains itself.'),
+  every_s: number('The mean time between two occurrences.'),
+  lasts_s: numberOrNull('How long it lasts, or null if the system does not recover.'),
+  isDeciding: mark('Present if an expectation is missed because of it. The shown runs then have it.'),
+  windows: list(
+    'The operations of all clients in those runs.',
+    record('One time window.', {
+      time_s: number('Its start, counted from that of the episode.'),
+      failed: number('The share of the operations that failed.'),
+      slowest_ms: numberOrNull('The longest latency of the others.'),
+    }),
+  ),
 });
 
 export const followUp = record('What was tried beyond the measured period of the file.', {
@@ -54,6 +71,17 @@ export const followUp = record('What was tried beyond the measured period of the
       },
     ),
   ).exactOptional(),
+  episodes: list('The rare episodes that matter for an expectation.', episode).exactOptional(),
+  vulnerable: record(
+    'Present if the system stays down after a brief stall, but is not known to collapse by chance within 30 days.',
+    {
+      group: text('The node group that was stalled.'),
+      stall_s: number('The length of the stall.'),
+      atLeast_s: number(
+        'A lower limit of the mean time until a collapse by chance, if one could be estimated.',
+      ).exactOptional(),
+    },
+  ).exactOptional(),
   faultTimes: count('The number of other times at which the faults were tried.').exactOptional(),
   moved: record('Present if an expectation is missed at another time of the faults.', {
     from_s: number('The time of the first fault that is not pinned.'),
@@ -63,3 +91,7 @@ export const followUp = record('What was tried beyond the measured period of the
 
 export type FollowUp = TypeOf<typeof followUp>;
 export type RunPeriod = TypeOf<typeof period>;
+export type TestedEpisode = TypeOf<typeof episode>;
+
+export const decidingEpisode = ({ episodes }: FollowUp = {}): TestedEpisode | undefined =>
+  episodes?.find(({ isDeciding }) => isDeciding);

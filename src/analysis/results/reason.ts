@@ -57,6 +57,22 @@ export const reason = z
         reached_s: number('The projected time.'),
       }).exactOptional(),
     }),
+    worded(
+      'rare episode',
+      'An episode that is expected within 30 days could not be forced, or followed to its end.',
+      {
+        group: text('The node group or client group that has it.'),
+        name: text('What happens.'),
+        every_s: number('The mean time between two occurrences.'),
+        durationNeeded_s: number('The duration with which the runs would have it by themselves.'),
+      },
+    ),
+    worded('near collapse', 'The system may collapse by chance within 30 days, or only later.', {
+      group: text('The node group whose queue sustains the collapse.'),
+      mean_s: number('The estimate of the mean time until then.'),
+      low_s: number('The lower end of its 95 % confidence interval.'),
+      high_s: numberOrNull('The upper end, or null if there is none.'),
+    }),
     worded('leak', 'The runs end before a leak exhausts a memory limit.', leakFields),
     worded(
       'crash loop',

@@ -6,12 +6,18 @@
  */
 
 import { aftermathOf } from '../../analysis/check/collapse.js';
+import type { RunRecord } from '../../analysis/run-record.js';
 import { createBranchingStreams } from '../../kernel/random.js';
-import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
+import type { Instant } from '../../kernel/time.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { DURATION_MAX } from '../../scenario/timing.js';
 import type { World } from '../../sim/world/world.js';
-import { simulate } from '../run/simulate.js';
-import { metricsOfRun } from '../run/summary.js';
-import type { Process } from './splitting.js';
+import { withTimes } from '../run/other-times.js';
+import { type PlannedScenario, withoutPlan } from '../run/run-plan.js';
+import { type Models, simulate } from '../run/simulate.js';
+import type { SplittingPlan } from '../run/splitting.js';
+import { metricsOfRun, type RunSummary } from '../run/summary.js';
+import { ladderOf, type Process, rateOf } from './splitting.js';
 import { withSteadyLoad } from './trial.js';
 import type { Design } from './triggers.js';
 
@@ -23,63 +29,97 @@ export interface Prefix {
   readonly at: Instant;
 }
 
-/** The operations that a sample covers after the warm-up. A short sample keeps all prefixes short. */
-const SAMPLE_OPERATIONS = 400;
 /** The level is read once in as many events as there are nodes, divided by this number. */
 const NODES_PER_EVENT = 4;
 
-/**
- * @param horizon an excursion that has not returned after this time is judged as a trial is
- * @param pause is awaited before each run
- */
-export function processOf(design: Design, horizon: Duration, pause: () => Promise<void>) {
-  const { scenario, rate } = design;
-  const sampled = Math.ceil((SAMPLE_OPERATIONS / rate) * SECOND);
-  // Without a warm-up, queues would begin each sample empty.
-  const start = Math.max(scenario.warmUp, Math.ceil(sampled / 4));
+/** Building a world costs about this many events. */
+const SETUP = 2000;
+
+/** Does the job of a splitting that the plan of a scenario states, and adds it to the summary of its run. */
+export function withSplitting(summary: RunSummary, scenario: PlannedScenario, models: Models): RunSummary {
+  const plan = scenario.plan?.splitting;
+  if (plan === undefined) return summary;
+  const { process, events } = processOf({ scenario: withoutPlan(scenario), models }, plan);
+  const { seed } = summary;
+  let reached = Infinity;
+  const goesOn = (rate: number) => {
+    reached = rate;
+    return rate >= plan.rateMin && events() < plan.work;
+  };
+  const splitting = plan.ladder
+    ? { rate: rateOf(process, plan.ladder, seed) }
+    : { ladder: ladderOf(process, seed, goesOn), rate: reached };
+  return { ...summary, splitting, events: summary.events + events() };
+}
+
+type System = Omit<Design, 'rate'>;
+
+function processOf(design: System, { start, sampled, horizon, loadAt }: SplittingPlan) {
+  const faults = design.scenario.faults.flatMap((each) =>
+    each.duration === undefined ? { ...each, at: 0 } : [],
+  );
+  const end: Instant = Number(DURATION_MAX);
+  const lasting = withTimes({ ...design.scenario, faults }, { duration: end });
+  // Runs that are only watched share one scenario, and with it all that is derived from it.
+  const endless = withSteadyLoad(lasting, end, loadAt);
   let events = 0;
-  const run = async (prefix: Prefix, duration: Instant, watch: Watch) => {
-    await pause();
-    const ran = replay(design, prefix, duration, watch);
-    events += ran.record.events;
-    return ran;
+  const run = (prefix: Prefix, duration: Instant, watch: Watch, hasOneWindow = true) => {
+    const scenario = hasOneWindow ? endless : withSteadyLoad(lasting, duration, loadAt);
+    const record = replay({ scenario, models: design.models }, prefix, duration, watch, hasOneWindow);
+    events += SETUP + record.events;
+    return { scenario, record };
   };
   const process: Process<Prefix> = {
-    async sample(seed) {
+    sample(seed) {
       const seen: (Prefix & { readonly level: number })[] = [];
-      await run({ seed, branches: [], events: 0, at: 0 }, start + sampled, (level, event, at) => {
+      run({ seed, branches: [], events: 0, at: 0 }, start + sampled, (level, event, at) => {
         if (at >= start) seen.push({ seed, branches: [], events: event, at, level });
         return false;
       });
-      return { levels: seen.map(({ level }) => level), time: sampled / SECOND, stateAt: (i) => seen[i]! };
+      return { levels: seen.map(({ level }) => level), time: sampled, stateAt: (i) => seen[i]! };
     },
-    async follow(from, seed, floor, ceiling) {
+    follow(from, seed, floor, ceiling) {
       const branched = { ...from, branches: [...from.branches, { event: from.events, seed }] };
-      let highest = 0;
-      let hasReturned = false;
-      let state: Prefix | undefined;
-      const ran = await run(branched, from.at + horizon, (level, event, at) => {
-        highest = Math.max(highest, level);
-        if (level >= ceiling) state = { ...branched, events: event, at };
-        hasReturned = level <= floor;
-        return hasReturned || state !== undefined;
+      const records: (Prefix & { readonly level: number })[] = [];
+      let isOver = false;
+      run(branched, from.at + horizon, (level, event, at) => {
+        if (level > (records.at(-1)?.level ?? 0)) records.push({ ...branched, events: event, at, level });
+        isOver = level <= floor || level >= ceiling;
+        return isOver;
       });
-      if (state !== undefined || hasReturned) return { isEvent: false, highest, ...(state && { state }) };
-      const { outcome } = aftermathOf(
-        { metrics: metricsOfRun(ran.scenario, ran.record), measures: ran.record.measures },
-        { began: 0, over: from.at },
-      );
-      return { isEvent: outcome === 'collapses', highest };
+      return {
+        isEvent:
+          !isOver &&
+          collapses(
+            run(branched, from.at + horizon, () => false, false),
+            from.at,
+          ),
+        highest: records.at(-1)?.level ?? 0,
+        stateAt: (wanted) => records.find(({ level }) => level >= wanted),
+      };
     },
   };
   return { process, events: () => events };
 }
 
+function collapses(
+  { scenario, record }: { readonly scenario: Scenario; readonly record: RunRecord },
+  since: Instant,
+): boolean {
+  const run = { metrics: metricsOfRun(scenario, record), measures: record.measures };
+  return aftermathOf(run, { began: 0, over: since }).outcome === 'collapses';
+}
+
 /** Receives the level before an event, from the end of the prefix on. Returns true to end the run. */
 type Watch = (level: number, event: number, at: Instant) => boolean;
 
-function replay({ scenario: design, models }: Design, prefix: Prefix, duration: Instant, watch: Watch) {
-  const scenario = withSteadyLoad(design, duration);
+function replay(
+  { scenario, models }: System,
+  prefix: Prefix,
+  duration: Instant,
+  watch: Watch,
+  hasOneWindow: boolean,
+): RunRecord {
   const streams = createBranchingStreams(prefix.seed);
   let world: World;
   let next = 0;
@@ -88,6 +128,8 @@ function replay({ scenario: design, models }: Design, prefix: Prefix, duration: 
     seed: prefix.seed,
     streams,
     isShown: false,
+    histories: 'needed',
+    hasOneWindow,
     steer: (built) => {
       world = built;
     },
@@ -99,5 +141,5 @@ function replay({ scenario: design, models }: Design, prefix: Prefix, duration: 
       if (isOver) world.giveUp('the excursion is over');
     },
   });
-  return { scenario, record };
+  return record;
 }

@@ -18,7 +18,7 @@ import {
   withoutDefaultStart,
 } from '../../scenario/time-of-day.js';
 import { dayOf, entriesOf, isMovable } from '../../scenario/timing.js';
-import { faultList, occurrencesOf } from '../../sim/faults/index.js';
+import { type Fault, faultList, occurrencesOf } from '../../sim/faults/index.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { hastenedSettings } from './hastened.js';
 import {
@@ -125,6 +125,9 @@ export function withShortened(scenario: PlannedScenario, shortened: RunPlan['sho
   return withPlan({ ...scenario, nodes, clients, timing: { ...scenario.timing!, timers } }, { shortened });
 }
 
+export const withForced = (scenario: PlannedScenario, forced: Fault | undefined): PlannedScenario =>
+  forced ? withPlan({ ...scenario, faults: [...scenario.faults, forced] }, { forced }) : scenario;
+
 /** The scenario with `continue: false`. It has the same runs, and a verdict about the measured period alone. */
 export const notContinued = (scenario: PlannedScenario): PlannedScenario =>
   scenario.timing ? { ...scenario, timing: { ...scenario.timing, isContinued: false } } : scenario;
@@ -216,7 +219,8 @@ function heldAtPeak(scenario: Scenario): Scenario['clients'] {
 export function timeSettings(stated: Scenario, variant: PlannedScenario): Override[] {
   const open = stated.timing?.open ?? [];
   // The bounds apply until the recovery only as long as the duration is left out.
-  const isChosen = variant.plan?.isChosen === true;
+  const { forced } = variant.plan ?? {};
+  const isChosen = variant.plan?.isChosen === true && !forced;
   // With rates, `duration` is the period of the SLO.
   if (variant.timing?.recurring) return [];
   const time = (path: string, own: number, other: number, isOpen = false) =>
@@ -227,10 +231,12 @@ export function timeSettings(stated: Scenario, variant: PlannedScenario): Overri
   return [
     ...paths.map((path) => ({ path, value: periodNotation(path, period, variant) })),
     ...hastenedSettings(variant),
-    ...(stated.timing?.recurring ? [{ path: 'faults', value: faultList(stated.faults) }] : []),
+    ...(stated.timing?.recurring || forced
+      ? [{ path: 'faults', value: faultList(entriesOf((forced ? variant : stated).faults)) }]
+      : []),
     ...time('warmUp', variant.warmUp, stated.warmUp, open.includes('warmUp')),
     ...(isChosen ? [] : time('duration', variant.duration, stated.duration, open.includes('duration'))),
-    ...entriesOf(variant.faults).flatMap(({ at, repeats }, i) => [
+    ...entriesOf(forced ? [] : variant.faults).flatMap(({ at, repeats }, i) => [
       ...time(`faults.${i}.at`, at, entries[i]!.at, open.includes('at')),
       ...(repeats ? time(`faults.${i}.until`, repeats.until, entries[i]!.repeats!.until) : []),
     ]),

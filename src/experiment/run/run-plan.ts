@@ -5,7 +5,9 @@ import type { Duration, Instant } from '../../kernel/time.js';
 import type { Daily } from '../../language/arrivals/daily.js';
 import type { ExpectationData } from '../../scenario/expectations/keyword.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import type { Fault } from '../../sim/faults/index.js';
 import type { SampledPeriod } from '../../sim/world/observer.js';
+import type { SplittingPlan } from './splitting.js';
 
 export interface RunPlan {
   /** Set once a pilot run has chosen the duration. */
@@ -18,6 +20,10 @@ export interface RunPlan {
   readonly heldAtPeak?: Readonly<Record<string, Daily>>;
   /** Set if this stock reaches its limit `factor` times as soon as in the file; see `hastened.ts`. */
   readonly hastened?: { readonly group: string; readonly resource: string; readonly factor: number };
+  /** The last of the faults, if it is not one of the file, but brings about a rare episode. */
+  readonly forced?: Fault;
+  /** Set if each run stands for a job of a splitting. */
+  readonly splitting?: SplittingPlan;
   /** The time from the first fault until the recovery. If it is set, bounds without a window apply to it. */
   readonly outage?: Period;
   /** Set if each run measures what its only fault does, for the table of failure modes. */

@@ -335,6 +335,7 @@ export class Run {
           ...evennessOf(meter, scenario),
         }));
     meters.push(...pods.flatMap((each) => each.resource ?? []));
+    const implied = this.oneWindow ? [] : world.episodes.read(period);
     const record: RunRecord = {
       seed: this.options.seed,
       engine: this.engine,
@@ -368,6 +369,7 @@ export class Run {
       }),
       ...(pods.length > 0 && { pods: pods.map(({ use }) => use) }),
       ...(pauses.length > 0 && { pauses }),
+      ...(implied.length > 0 && { implied }),
       ...(deployments.length > 0 && { deployments }),
       ...(misfits.length > 0 && { misfits }),
       ...(preparation?.initial && { prepared: preparation.facts }),

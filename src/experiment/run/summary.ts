@@ -25,6 +25,7 @@ import type { Impact } from './impact.js';
 import { endOfPlans } from './model-plans.js';
 import { recoveryOf } from './outage.js';
 import type { PlannedScenario } from './run-plan.js';
+import type { Splitting } from './splitting.js';
 import { type Effects, effectsOf } from './unstated-effects.js';
 
 export interface RunSummary
@@ -46,6 +47,7 @@ export interface RunSummary
     | 'deployments'
     | 'misfits'
     | 'pods'
+    | 'implied'
     | 'aborted'
     | 'uncontrolled'
     | 'sqlErrors'
@@ -65,6 +67,7 @@ export interface RunSummary
   readonly duringOutages?: readonly RunSummary[];
   readonly impact?: Impact;
   readonly episodes?: Episodes;
+  readonly splitting?: Splitting;
   /** What each entry of the scenario's `unstated` did. */
   readonly effects?: readonly Effects[] | undefined;
   /** For each of those entries that is a fact, how much it was used. */
@@ -145,6 +148,7 @@ export function summarise(
     ...(record.deployments && { deployments: record.deployments }),
     ...(record.misfits && { misfits: record.misfits }),
     ...(record.pods && { pods: record.pods }),
+    ...(record.implied && { implied: record.implied }),
     ...(record.costs && { costs: record.costs }),
     ...(record.schedules && { schedules: record.schedules }),
     ...(record.unpushed && { unpushed: record.unpushed }),

@@ -70,6 +70,37 @@ export const DAILY_BACKLOG = {
   miss: 1.25,
 } as const;
 
+/** The episodes that mechanisms imply. */
+export const EPISODES = {
+  /** The runs sample an episode if each has it this often, and has this share of its long-run rate. */
+  common: 2,
+  seenShare: 0.7,
+  /** An episode is not tested if it is expected less often than this in 30 days. */
+  negligible: 0.1,
+  /** A forced run has had an episode if it has this share of it. Less than `forcedMin` counts as that much. */
+  whole: 0.99,
+  forcedMin: 0.001,
+  /** An episode matters for a bound if it takes this share of the distance to that bound. */
+  strainMin: 0.05,
+  /** The most forced runs for a long-run value that is close to its bound. */
+  seedsMax: 24,
+} as const;
+
+/** The time until a collapse by chance. */
+export const COLLAPSE = {
+  /** A wait with an exponential tail stays below this multiple of its maximum in the runs for far more than 30 days. */
+  reach: 4,
+  /** The operations in a sample of the usual state. */
+  sampled: 200,
+  /** An excursion is followed for this many operations, or this many of the longest response times. */
+  followed: { operations: 600, responses: 12 },
+  /** The pilot gives up if a level is reached less often than once in this multiple of 30 days. */
+  beyond: 30,
+  /** Replications are added in steps, until the interval is on one side of 30 days, or within `precision` of the rate. */
+  replications: { min: 4, step: 2, max: 24 },
+  precision: 0.3,
+} as const;
+
 /** The index of the first seed that confirms a miss. No experiment reaches it by its stopping rule. */
 export const FRESH_FROM = 1000;
 
@@ -242,12 +273,6 @@ export const KILL = {
   /** The peaks of neighbouring windows are correlated, so this many count as one observation of their spread. */
   windowsPerObservation: 4,
 } as const;
-
-/** A maximum needs this many pauses in each run, unless the run spans a whole cycle. Other metrics need them in total. */
-export const PAUSES_NEEDED = { perRun: 3, total: 10 } as const;
-
-/** A pause delays work for up to this many times its length, because its backlog must be served. */
-export const PAUSE_BACKLOG_FACTOR = 4;
 
 /** A run continues to the limit of a leak or an allowance if that takes at most this long. Any later limit is brought forward. */
 export const FOLLOWED_MAX = 86_400 * SECOND;

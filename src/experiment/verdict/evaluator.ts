@@ -30,6 +30,7 @@ import { findOverPeriod } from './bounds/error-budget.js';
 import { type Finding, findingOf, type SeedEvaluation, type Standard } from './bounds/finding.js';
 import { findingAtGuard } from './bounds/guards.js';
 import { poolObserved } from './bounds/informational.js';
+import { levelsOf } from './bounds/levels.js';
 import { withOutageTime } from './bounds/outage-time.js';
 import { dilutionIn, worstOutage } from './bounds/outages.js';
 import { findPerRun, typicalRun } from './bounds/per-run.js';
@@ -82,6 +83,8 @@ export interface Evaluator extends Collector {
   readonly steadiness: SteadinessTracker;
   /** The results of `expect`, in the scenario's order. */
   expectations(): readonly ExpectationResult[];
+  /** The level of a bound in each run, or `NaN`; see `bounds/levels.ts`. */
+  levels(bound: Expectation): readonly number[];
   /** The results of `observe`. They never ask for more runs. */
   informational(): readonly InformationalResult[];
 }
@@ -114,6 +117,7 @@ export function createEvaluator(scenario: PlannedScenario, options: EvaluatorOpt
     lost,
     merged,
     steadiness,
+    levels: evidence.levels,
     add(outcome) {
       if (outcome.kind === 'lost') lost.push(outcome);
       else evidence.add(outcome.summary);
@@ -155,7 +159,7 @@ export const bySeedOf = (
     return evaluation === undefined ? [] : { seed: run.seed, evaluation };
   });
 
-interface Evidence extends Pick<Evaluator, 'runs' | 'merged' | 'steadiness'> {
+interface Evidence extends Pick<Evaluator, 'runs' | 'merged' | 'steadiness' | 'levels'> {
   add(run: RunSummary): void;
   /** @param early the standard for stopping, if the interval is to allow for it */
   find(expectation: Expectation, bySeed: readonly SeedEvaluation[], early?: Standard): Finding;
@@ -278,6 +282,7 @@ function createEvidence(scenario: Scenario, steadiness: SteadinessTracker): Evid
     runs,
     merged,
     steadiness,
+    levels: (bound) => levelsOf(bound, scenario.expect.indexOf(bound), runs, exceedances),
     add(run: RunSummary) {
       const { metrics, collected, counters, deployments, stocks, duringOutages, ...kept } = run;
 

@@ -4,7 +4,7 @@
  * `times/horizon.ts` has chosen the times. The verdict completes the sample, and then probes other times.
  */
 
-import type { FollowUp } from '../../analysis/results/follow-up.js';
+import { decidingEpisode, type FollowUp } from '../../analysis/results/follow-up.js';
 import type { Reason } from '../../analysis/results/reason.js';
 import type { ExpectationResult, Result } from '../../analysis/results/result.js';
 import { worst } from '../../analysis/verdict.js';
@@ -18,8 +18,10 @@ import { operationsOf } from './evaluator.js';
 import type { InputChange } from './inputs/bench.js';
 import { checkInputs, type InputFindings } from './inputs/check.js';
 import { widenedRows } from './inputs/widen.js';
+import { spontaneousCollapse } from './probes/collapse.js';
 import { distantJobs } from './probes/distant-jobs.js';
 import { distantLimits } from './probes/distant-limits.js';
+import { rareEpisodes } from './probes/episodes.js';
 import { type Findings, firmReasonsOf, withFacts } from './probes/findings.js';
 import { laterPeriods } from './probes/later-periods.js';
 import { movedFaults } from './probes/moved-faults.js';
@@ -60,7 +62,15 @@ interface Conclusion extends Required<Omit<Findings, 'continued'>> {
 }
 
 /** What a pass must withstand beyond its measured period, in this order. */
-const PROBES = [laterPeriods, distantLimits, distantJobs, movedFaults, realDay];
+const PROBES = [
+  laterPeriods,
+  distantLimits,
+  distantJobs,
+  movedFaults,
+  realDay,
+  rareEpisodes,
+  spontaneousCollapse,
+];
 
 /** Decides a scenario from the first runs of its measured period. */
 export function* decide(question: Question, first: Trial): Procedure<Decision> {
@@ -178,9 +188,12 @@ function decisionOf(
 const asCutShort = (result: ExpectationResult): ExpectationResult =>
   result.verdict === 'pass' && result.metric ? { ...result, isCutShort: true } : result;
 
-/** Whether an expectation is missed after the measured period, at another time of the faults, or in a longer day. */
+/** Whether an expectation is missed after the measured period, at another time of the faults, in a longer day or by a rare episode. */
 export const isElsewhere = ({ followUp }: Decision): boolean =>
-  followUp.moved !== undefined || followUp.heldUntil_s !== undefined || followUp.longerDay?.isMissed === true;
+  followUp.moved !== undefined ||
+  followUp.heldUntil_s !== undefined ||
+  followUp.longerDay?.isMissed === true ||
+  decidingEpisode(followUp) !== undefined;
 
 /** Whether a backlog that grew in the measured period settled later. The metrics must then be read anew from the shown runs. */
 export const hasSettled = (
@@ -220,6 +233,6 @@ export function decided(result: Result, decision: Decision | undefined): Result 
 /** The rows remain those of the measured period, so that variants can be compared. The expectations are the decided ones. */
 export function withDecision(result: Result, decision: Decision | undefined): Result {
   if (decision === undefined) return result;
-  if (decision.settings.length === 0) return decided(result, decision);
+  if (decision.settings.length === 0 && !decision.hasOtherResults) return decided(result, decision);
   return decided({ ...result, expectations: decision.expectations }, decision);
 }

@@ -3,6 +3,7 @@
  *
  * Each caller uses only its own observations. The algorithms that compare servers are in `model/balancing/`.
  */
+
 import { hashOf, mix } from '../../kernel/hash.js';
 import type { Json } from '../../kernel/json.js';
 import type { Duration, Instant } from '../../kernel/time.js';
@@ -14,6 +15,7 @@ import { smoothWeighted } from '../../model/balancing/round-robin.js';
 import type { NodeId, RequestSpec } from '../../model/message.js';
 import type { Router } from '../../model/model.js';
 import type { Balance, Cause, PrimaryBalance } from '../../model/policy.js';
+import type { DeclareEpisode } from '../world/episodes.js';
 
 export const BALANCES: readonly Variant[] = [
   {
@@ -159,6 +161,9 @@ export interface BalancePort {
   readonly now: () => Instant;
   /** A number that grows with the distance of a member from the caller. */
   readonly rankOf: (member: NodeId, level: 'zone' | 'region') => number;
+  /** The name of the callee's group, and the way to declare an episode of the caller. */
+  readonly group?: string;
+  readonly episode?: DeclareEpisode;
 }
 
 /** Returns the member that follows `member` in the list. Retries use this order. */

@@ -5,9 +5,12 @@
  * few probes through and closes if they succeed. An attempt counts only if the state has not changed since it began,
  * unless the policy sets `late`.
  */
+
 import type { Instant } from '../../kernel/time.js';
 import type { Variant } from '../../language/variants.js';
 import type { Breaker as BreakerData } from '../../model/policy.js';
+import type { DeclareEpisode } from '../world/episodes.js';
+import { Trips } from './breaker/trips.js';
 import { callsMin, createWindow } from './breaker/windows.js';
 
 type Share = Extract<BreakerData, { readonly kind: 'share' }>;
@@ -99,7 +102,15 @@ export interface Breaker {
   holds(now: Instant, wake: () => void): boolean;
 }
 
-export function createBreaker(data: BreakerData, onChange?: () => void): Breaker | undefined {
+/** What a breaker needs in order to be recorded. */
+interface BreakerPort {
+  readonly group: string;
+  readonly now: () => Instant;
+  readonly onBreakerChange: () => void;
+  readonly episode: DeclareEpisode;
+}
+
+export function createBreaker(data: BreakerData, port?: BreakerPort): Breaker | undefined {
   if (data.kind === 'none') return undefined;
   const window = createWindow(data);
   let state: 'closed' | 'open' | 'half-open' = 'closed';
@@ -120,10 +131,17 @@ export function createBreaker(data: BreakerData, onChange?: () => void): Breaker
     probed = 0;
     failed = 0;
     if (next === 'open') opened = now;
+    if (next === 'open') trips?.opened();
     if (next === 'closed') window.clear(now);
-    onChange?.();
+    port?.onBreakerChange();
     wakeAll();
   };
+  const force = (): boolean => {
+    if (state !== 'closed') return false;
+    enter('open', port!.now());
+    return true;
+  };
+  const trips = port && new Trips(data, window, `open breaker to ${port.group}`, port.episode, force);
   const update = (now: Instant): void => {
     if (state === 'open' && now - opened >= data.open) enter('half-open', now);
   };
@@ -142,6 +160,7 @@ export function createBreaker(data: BreakerData, onChange?: () => void): Breaker
       if (of !== period && late === 'ignored') return;
       if (late === 'probes') update(now);
       const isTooMany = window.add(ok, now);
+      if (state === 'closed') trips?.counted(ok, isTooMany, now);
       if (state === 'half-open' && (of === period || late === 'probes')) {
         if (of === period) probing--;
         if (!ok && ++failed > (data.tolerate ?? 0) * data.probes) enter('open', now);

@@ -18,6 +18,7 @@ import type { Meter, MeterSpec } from '../../model/meter.js';
 import type { Router } from '../../model/model.js';
 import type { OperationKinds } from '../../model/operations.js';
 import type { Callee, Policy } from '../../model/policy.js';
+import type { DeclareEpisode } from '../world/episodes.js';
 import { Pauses } from './backoff.js';
 import { type BalancePort, type Balancer, createBalancer, memberAfter } from './balance.js';
 import { type Breaker, createBreaker } from './breaker.js';
@@ -67,6 +68,7 @@ export interface EdgePort {
   /** The flow for each member, if the callee spans several groups. */
   readonly flows: ReadonlyMap<NodeId, FlowRecorder> | undefined;
   readonly onBreakerChange: () => void;
+  readonly episode: DeclareEpisode;
   readonly retryAllowance: () => Allowance;
   readonly rankOf: BalancePort['rankOf'];
   /** Set if the callee is a name service. */
@@ -155,6 +157,8 @@ export class Edge {
       router,
       now: port.now,
       rankOf: port.rankOf,
+      group,
+      episode: port.episode,
       uniform: this.uniform.bind(this),
     };
     this.isName = port.name !== undefined;
@@ -168,7 +172,7 @@ export class Edge {
     else this.pace = pace.kind === 'none' ? undefined : new Pace(pace, port.now);
     const waitsForProbes = policy.breaker.kind !== 'none' && policy.breaker.wait === true;
     this.hasGates = waitsForProbes || this.pace !== undefined || this.balancer.isDown !== undefined;
-    this.breaker = createBreaker(policy.breaker, port.onBreakerChange);
+    this.breaker = createBreaker(policy.breaker, port);
     this.budget = createBudget(policy.budget, port.retryAllowance);
     this.hedge = createHedge(policy.hedge);
     this.keyPools =
@@ -474,7 +478,7 @@ function withHealth(inner: Balancer, policy: Policy, port: BalancePort): Balance
   const { reconnect } = keepsTrying(connection) ? POLICY_DEFAULTS : policy;
   if (eject.kind === 'none' && reconnect.kind === 'none') return inner;
   const { members, now } = port;
-  const ejector = createEjector(eject, members, now);
+  const ejector = createEjector(eject, port);
   const down = new Map<NodeId, { readonly pauses: Pauses; until: Instant }>();
   const isOut = (member: NodeId): boolean =>
     (down.get(member)?.until ?? 0) > now() || ejector?.isOut(member) === true;

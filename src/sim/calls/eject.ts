@@ -4,10 +4,12 @@
  * Follows gRFC A50, "gRPC xDS Outlier Detection Support". The periodic checks run lazily at the next call, so they need
  * no timer events.
  */
+import type { Trip } from '../../kernel/threshold.js';
 import type { Instant } from '../../kernel/time.js';
 import type { Variant } from '../../language/variants.js';
 import type { NodeId } from '../../model/message.js';
 import type { Eject } from '../../model/policy.js';
+import type { BalancePort } from './balance.js';
 
 const checks = (min: string) =>
   ({
@@ -37,8 +39,19 @@ export const EJECTS: readonly Variant[] = [
   },
 ];
 
-export function createEjector(data: Eject, members: readonly NodeId[], now: () => Instant) {
+type Settings = Exclude<Eject, { readonly kind: 'none' }>;
+
+const tripOf = (data: Settings, members: number): Trip =>
+  data.kind === 'share'
+    ? { kind: 'periodic', share: data.share, min: data.min, every: data.every }
+    : { kind: 'outlier', deviations: data.deviations, members, min: data.min, every: data.every };
+
+export function createEjector(data: Eject, port: Pick<BalancePort, 'members' | 'now' | 'group' | 'episode'>) {
   if (data.kind === 'none') return undefined;
+  const { members, now } = port;
+  const threshold = { trip: tripOf(data, members.length), lasts: data.base };
+  const name = `ejection of a node of ${port.group}`;
+  const declare = members.length >= data.members ? port.episode : undefined;
   const states = members.map((id) => ({
     id,
     attempts: 0,
@@ -46,17 +59,25 @@ export function createEjector(data: Eject, members: readonly NodeId[], now: () =
     ejections: 0,
     isOut: false,
     until: 0,
+    episode: declare?.({ name, threshold, force: (): boolean => takeOut(stateOf(id)!, now()) }),
   }));
   const byId = new Map(states.map((state) => [state.id, state]));
+  const takeOut = (state: (typeof states)[number], at: Instant): boolean => {
+    if (state.isOut || states.filter(({ isOut }) => isOut).length / states.length >= data.max) return false;
+    state.isOut = true;
+    state.until = at + Math.min(data.base * ++state.ejections, Math.max(data.base, data.cap));
+    state.episode?.occurred();
+    return true;
+  };
   const eject = (at: Instant): void => {
     const eligible = states.filter(({ attempts }) => attempts >= data.min);
     if (eligible.length < data.members) return;
     const shares = eligible.map(({ attempts, failures }) => failures / attempts);
     const limit = data.kind === 'share' ? data.share : aboveMean(shares, data.deviations);
-    for (const state of eligible.filter(({ isOut }, i) => !isOut && shares[i]! > limit)) {
-      if (states.filter(({ isOut }) => isOut).length / states.length >= data.max) return;
-      state.isOut = true;
-      state.until = at + Math.min(data.base * ++state.ejections, Math.max(data.base, data.cap));
+    for (const [i, state] of eligible.entries()) {
+      const lacking = Math.max(1, Math.floor(limit * state.attempts) + 1 - state.failures);
+      state.episode?.peaked(shares[i]! > limit ? 0 : lacking);
+      if (shares[i]! > limit) takeOut(state, at);
     }
   };
   let due = now() + data.every;
@@ -78,6 +99,7 @@ export function createEjector(data: Eject, members: readonly NodeId[], now: () =
       const state = stateOf(member);
       if (state === undefined) return;
       state.attempts++;
+      state.episode?.attempted(ok);
       if (!ok) state.failures++;
     },
   };

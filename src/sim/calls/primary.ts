@@ -100,7 +100,7 @@ class ToReplicas implements Balancer {
     private readonly port: PrimaryPort,
   ) {
     this.writes = new ToPrimary(balance, port);
-    this.ejector = createEjector(policy.eject, port.members, port.now);
+    this.ejector = createEjector(policy.eject, port);
     this.afterRefusal = policy.reconnect.kind === 'none' ? AFTER_REFUSAL : policy.reconnect;
     this.respondedAt = [-Infinity, ...port.members.map(() => -Infinity)];
     this.tiers = tiersOf(policy.prefer, port);

@@ -197,6 +197,7 @@ export class CompiledClients implements Clients {
     this.operations.create = newPending.bind(undefined, this);
     this.regions = regionMetrics(world, this.nodes, group.placement, bounded);
     this.mix = new Mix(group, stream, world.kinds, () => world.nodes.length);
+    this.mix.declareEpisodes((spec) => world.episodes.declare(name, spec));
     this.sessions = new Sessions(count, allocate);
     this.firstSeed = firstSeedOf(stream);
     if (arrivals.kind !== 'closed') {

@@ -5,6 +5,7 @@ import { put } from '../../kernel/collect.js';
 import type { Duration } from '../../kernel/time.js';
 import type { Distribution } from '../../language/distributions/index.js';
 import type { Callee, Relayed } from '../../model/index.js';
+import { type Branches, branchesOf } from '../steps/branches.js';
 import { handlerFor, type OperationSteps } from '../steps/compile.js';
 import { keywordOf } from '../steps/keywords.js';
 import { allSteps } from '../steps/parts.js';
@@ -86,7 +87,9 @@ export class Instruction {
   targets: readonly (Instruction | undefined)[] = NONE;
   /** `fork`: creates the targets at its first use, because there may be one for each node of a group. */
   branches: readonly (() => Instruction['targets'])[] = NONE;
-  /** `choose`: the share of each way. `again`: the number of rounds. `end`: the share of requests. */
+  /** `choose`: the choice among the ways. */
+  choice: Branches | undefined = undefined;
+  /** `again`: the number of rounds. `end`: the share of requests. */
   amounts: readonly number[] = NONE;
   /** `end`: the response, or `undefined` for a success. */
   failure: Relayed | undefined = undefined;
@@ -202,7 +205,12 @@ export class Program {
         return plain(kind, { testsResult: true }, [this.sequence(step.steps, nameOf)]);
       case 'by chance': {
         const ways = step.ways.map(({ steps }) => this.sequence(steps, nameOf));
-        return plain('choose', { amounts: step.ways.map(({ share }) => share) }, ways);
+        const shares = step.ways.map(({ share }) => share);
+        return plain(
+          'choose',
+          { choice: branchesOf(tier.world.episodes, node.group.name, name, shares) },
+          ways,
+        );
       }
       case 'call every':
         return plain('fork', { branches: [this.branches(step, nameOf)] });

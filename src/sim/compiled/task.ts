@@ -1,7 +1,7 @@
 /** What a job does. At a service, it runs the instructions of one request or of one parallel branch, and equals `steps/execution.ts`. */
 
 import { put } from '../../kernel/collect.js';
-import { drawFrom, hashOf, mix } from '../../kernel/hash.js';
+import { hashOf, mix } from '../../kernel/hash.js';
 import type { Json } from '../../kernel/json.js';
 import type { Relayed } from '../../model/index.js';
 import type { Edge } from '../calls/edge.js';
@@ -155,12 +155,10 @@ export class Task extends Job implements Caller {
     }
   }
 
-  private choose({ name, amounts, targets }: Instruction): void {
+  private choose({ name, choice, targets }: Instruction): void {
     const purpose = hashOf(`${name}/${this.trunk.counted().next(name)}`);
-    let draw = drawFrom(this.request.identity!.operationSeed, purpose);
-    let way = 0;
-    for (; way < amounts.length && draw >= amounts[way]!; way++) draw -= amounts[way]!;
-    if (way < amounts.length) this.resumeAt = targets[way];
+    const way = choice!.choose(this.request.identity!.operationSeed, purpose);
+    if (way < targets.length) this.resumeAt = targets[way];
   }
 
   private finish(): void {

@@ -17,6 +17,7 @@ import { delay } from './delay.js';
 import { disk } from './disk.js';
 import { fail } from './fail.js';
 import type { FaultKeyword } from './fault.js';
+import { force } from './force.js';
 import type { Cluster, Moment, Target } from './generate/cluster.js';
 import { interrupt } from './interrupt.js';
 import { dropNext, holdNext } from './next-message.js';
@@ -87,6 +88,7 @@ const BUILT_IN = [
   reset,
   outage,
   twin,
+  force,
 ] as const;
 export const FAULTS: readonly AnyFault[] = BUILT_IN;
 
@@ -121,12 +123,14 @@ export function printAction(action: FaultAction): Readonly<Record<string, Json |
   return keyword.print(data);
 }
 
-/** Faults that do not repeat, as the value of the setting `faults`. */
-export const faultList = (faults: readonly Pick<Fault, 'at' | 'duration' | 'action'>[]): string =>
+/** Entries of a file, as the value of the setting `faults`. */
+export const faultList = (faults: readonly Pick<Fault, 'at' | 'duration' | 'action' | 'repeats'>[]): string =>
   JSON.stringify(
-    faults.map(({ at, duration, action }) => ({
+    faults.map(({ at, duration, action, repeats }) => ({
       at: durationNotation(at),
       for: duration && durationNotation(duration),
+      every: repeats && durationNotation(repeats.every),
+      until: repeats && repeats.until < Infinity ? durationNotation(repeats.until) : undefined,
       ...printAction(action),
     })),
   );

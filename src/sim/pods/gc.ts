@@ -7,15 +7,17 @@
  * A node that exists when the run begins stands for a process that has been running for long. Its heap has reached its
  * resident size, and is at a random point of its cycle. A process that starts later has an empty heap.
  */
+
 import type { GcPause } from '../../analysis/run-record.js';
 import { type Duration, type Instant, MILLISECOND } from '../../kernel/time.js';
+import type { Episode } from '../../model/episode.js';
 import { pause, resume } from '../world/lifecycle.js';
 import type { Group, Node, NodeGc } from '../world/node.js';
 import type { World } from '../world/world.js';
 import type { gcMeasures } from './gc-settings.js';
 import type { GroupHeaps } from './group-heaps.js';
 import { type Collection, type GcWork, Heap, type HeapSpec, isExhausted } from './heap.js';
-import { heapAt, residentIn } from './heap-cycle.js';
+import { heapAt, type LongestPause, residentIn } from './heap-cycle.js';
 
 /** The share of the CPU is recorded once for this much CPU time, so that its mean is weighted by CPU time. */
 const CPU_PER_SAMPLE: Duration = 10 * MILLISECOND;
@@ -50,6 +52,9 @@ class Gc implements NodeGc {
   private throttledBefore: Duration = 0;
   private sampledCpu: Duration = 0;
   private unsampledWork: Duration = 0;
+  private episode: Episode | undefined = undefined;
+  /** The collection that a fault has made the next one. */
+  private forced: LongestPause | undefined = undefined;
 
   constructor(
     private readonly world: World,
@@ -82,7 +87,7 @@ class Gc implements NodeGc {
 
   crashed(): void {
     if (this.isPausing) this.endPause();
-    this.heap = undefined;
+    this.heap = this.forced = undefined;
     this.isDue = false;
     this.allocated = 0;
     this.touched = 0;
@@ -108,6 +113,12 @@ class Gc implements NodeGc {
   private firstHeap(live: number): Heap {
     const { world, node, spec, heaps } = this;
     heaps.started(node.name);
+    const longest = {
+      name: 'longest garbage collection',
+      rate: () => heaps.longestRate(),
+      force: () => this.force(),
+    };
+    this.episode = world.episodes.declare(node.group.name, longest, node);
     if (node.startedAt > 0 || node.incarnation > 0 || isExhausted(spec, live)) return new Heap(spec, live);
     const cycle = heaps.steadyCycle(live);
     const resident = Math.min(spec.limit, residentIn(cycle));
@@ -118,6 +129,14 @@ class Gc implements NodeGc {
     this.allocated += draw() * heap.youngSize(live);
     this.touch(resident);
     return heap;
+  }
+
+  private force(): boolean {
+    this.forced = this.isDue ? undefined : this.heaps.longest();
+    if (this.forced === undefined) return false;
+    this.allocated = this.heap!.youngSize(this.node.memory!.live());
+    this.check(1);
+    return true;
   }
 
   /** The bytes that the memory limit leaves for the heap. */
@@ -145,7 +164,11 @@ class Gc implements NodeGc {
     this.pausedAt = world.kernel.now;
     this.throttledAtPause = node.cpu!.throttledTime();
     pause(world, node);
-    this.runPhase(this.heap!.collect(live), 0);
+    const collection = this.forced?.collection ?? this.heap!.collect(live);
+    if (this.forced) this.heap = this.forced.after.copy(this.spec);
+    this.forced = undefined;
+    if (this.heaps.isLongest(collection)) this.episode!.occurred();
+    this.runPhase(collection, 0);
   }
 
   private runPhase(collection: Collection, index: number): void {

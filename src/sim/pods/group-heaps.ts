@@ -6,8 +6,15 @@ import type { PodUse } from '../../analysis/results/pods.js';
 import type { GcPause } from '../../analysis/run-record.js';
 import { put } from '../../kernel/collect.js';
 import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
-import { type HeapSpec, isExhausted } from './heap.js';
-import { type HeapCycle, heapCycleOf, longestPauseIn } from './heap-cycle.js';
+import { type Collection, type HeapSpec, isExhausted } from './heap.js';
+import {
+  ALIKE,
+  type HeapCycle,
+  heapCycleOf,
+  type LongestPause,
+  lengthOf,
+  longestPauseIn,
+} from './heap-cycle.js';
 
 /** Shorter pauses hardly explain a failure, so they are only measured. */
 const LISTED_PAUSE_MIN: Duration = 50 * MILLISECOND;
@@ -21,6 +28,7 @@ export class GroupHeaps {
   private count = 0;
   /** The sum of the live bytes at the end of each piece of work. */
   private liveSum = 0;
+  private readonly longestByLive = new Map<number, LongestPause | undefined>();
 
   /** @param limits those of each node, in cores and bytes, or `Infinity` */
   constructor(
@@ -56,16 +64,38 @@ export class GroupHeaps {
     return list;
   }
 
+  /** The longest pause of a heap with the mean live data so far, to two digits. */
+  longest(): LongestPause | undefined {
+    const { spec, longestByLive: known } = this;
+    if (this.count === 0) return undefined;
+    const live = Number((this.liveSum / this.count).toPrecision(2));
+    if (!known.has(live)) {
+      const cycle = isExhausted(spec, live) ? [] : heapCycleOf(spec, live);
+      known.set(live, cycle.length > 0 ? longestPauseIn(cycle, this.limits.cpu) : undefined);
+    }
+    return known.get(live);
+  }
+
+  isLongest(collection: Collection): boolean {
+    return lengthOf(collection, this.limits.cpu) >= ALIKE * (this.longest()?.length ?? Infinity);
+  }
+
+  /** The longest pauses of one node per ns. */
+  longestRate(): number {
+    const { spec, count, working, clock } = this;
+    return (
+      (count * spec.allocation) / (clock.now * (this.longest()?.everyBytes ?? Infinity) * working.size) || 0
+    );
+  }
+
   record(): Omit<NonNullable<NonNullable<PodUse['memory']>['heap']>, 'peaks'> {
-    const { spec, count, working } = this;
-    const common = { limit_bytes: spec.limit };
-    const live = this.liveSum / count;
-    if (count === 0 || isExhausted(spec, live)) return common;
-    const { length, everyBytes } = longestPauseIn(heapCycleOf(spec, live), this.limits.cpu);
-    const every = (this.clock.now * everyBytes * working.size) / (count * spec.allocation);
+    const longest = this.longest();
+    const every_s = 1 / this.longestRate() / SECOND;
     return {
-      ...common,
-      longestPause: { pause_s: length / SECOND, every_s: every / SECOND, nodes: working.size },
+      limit_bytes: this.spec.limit,
+      ...(longest && {
+        longestPause: { pause_s: longest.length / SECOND, every_s, nodes: this.working.size },
+      }),
     };
   }
 }

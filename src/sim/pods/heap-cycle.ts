@@ -21,7 +21,7 @@ const ROUNDS = 4;
 const PROMOTED_MIN = 0.0005;
 const STAGES_MAX = 20_000;
 /** Pauses of at least this share of the longest one count as being of its kind. */
-const ALIKE = 0.8;
+export const ALIKE = 0.8;
 
 /** Assumes that each concurrent marking ends before the next collection, as it does unless the load is high. */
 export function heapCycleOf(spec: HeapSpec, live: number): HeapCycle {
@@ -55,16 +55,29 @@ export function heapAt(cycle: HeapCycle, share: number): Heap {
   return cycle.at(-1)!.heap;
 }
 
-/**
- * The length of the longest pause, and the bytes that are allocated between two such pauses.
- *
- * @param cores the CPU limit, or `Infinity`
- */
-export function longestPauseIn(cycle: HeapCycle, cores: number): { length: Duration; everyBytes: number } {
-  const lengths = cycle.map(({ collection }) =>
-    sumOf(collection.pause, ({ work, threads }) => work / Math.min(threads, cores)),
-  );
+/** The length of a pause under a CPU limit, which may be `Infinity`. */
+export const lengthOf = ({ pause }: Collection, cores: number): Duration =>
+  sumOf(pause, ({ work, threads }) => work / Math.min(threads, cores));
+
+export interface LongestPause {
+  readonly length: Duration;
+  /** The bytes that are allocated between two such pauses. */
+  readonly everyBytes: number;
+  readonly collection: Collection;
+  /** The heap after it. Copy it before use. */
+  readonly after: Heap;
+}
+
+/** @param cores the CPU limit, or `Infinity` */
+export function longestPauseIn(cycle: HeapCycle, cores: number): LongestPause {
+  const lengths = cycle.map(({ collection }) => lengthOf(collection, cores));
   const length = lengths.reduce((most, each) => Math.max(most, each), 0);
   const count = lengths.filter((each) => each >= ALIKE * length).length;
-  return { length, everyBytes: sumOf(cycle, ({ allocated }) => allocated) / count };
+  const index = lengths.indexOf(length);
+  return {
+    length,
+    everyBytes: sumOf(cycle, ({ allocated }) => allocated) / count,
+    collection: cycle[index]!.collection,
+    after: cycle[(index + 1) % cycle.length]!.heap,
+  };
 }

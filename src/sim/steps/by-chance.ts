@@ -2,7 +2,7 @@
  * The step `by chance` takes one of several branches at random. A repeated request takes the same branch on any server.
  */
 
-import { drawFrom, hashOf } from '../../kernel/hash.js';
+import { hashOf } from '../../kernel/hash.js';
 import { entriesIn } from '../../language/document.js';
 import { fail, ok } from '../../language/expression.js';
 import { percentNotation } from '../../language/quantity-format.js';
@@ -50,19 +50,16 @@ export const byChance: StepKeyword<ByChance> = {
   }),
   demand: ({ ways }, at) => demand.oneOf(ways.map(({ share, steps }) => [share, at.of(steps)])),
   compile({ ways }, node) {
-    const all = ways.map(({ share, steps }) => ({ share, go: node.inOrder(steps) }));
+    const all = ways.map(({ steps }) => node.inOrder(steps));
+    const branches = node.choice(ways.map(({ share }) => share));
     const counter = node.counter();
     const purposeOf = (round: number) => hashOf(`${node.name}/${round}`);
     const first = purposeOf(1);
     return (execution) => {
       // A step that runs again for the same request, as inside `repeat`, makes a new choice.
       const round = execution.count(counter);
-      let draw = drawFrom(execution.request.operationSeed, round === 1 ? first : purposeOf(round));
-      for (const { share, go } of all) {
-        if (draw < share) return go(execution);
-        draw -= share;
-      }
-      return undefined;
+      const way = branches.choose(execution.request.operationSeed, round === 1 ? first : purposeOf(round));
+      return way < all.length ? all[way]!(execution) : undefined;
     };
   },
   withParts: ({ kind, ways }, other) => ({

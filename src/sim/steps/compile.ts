@@ -15,6 +15,7 @@ export interface StepsPort extends Pick<OnNode, 'paramsOf' | 'spawn' | 'pushTo'>
   /** `purpose` names the random stream. */
   readonly draw: (distribution: Distribution, purpose: string) => Draw;
   readonly uniform: (purpose: string) => () => number;
+  readonly choice: (step: string, shares: readonly number[]) => ReturnType<OnNode['choice']>;
   readonly members: (group: string) => readonly NodeId[];
   readonly exit: OnNode['exit'];
   readonly stateOf: (task: BackgroundTask) => unknown;
@@ -114,6 +115,7 @@ function onNode({ kind }: Step, program: Program, instruction: Instruction | und
     draw: (distribution, purpose) =>
       port.draw(distribution, purpose === undefined ? name : `${name}/${purpose}`),
     uniform: port.uniform(name),
+    choice: (shares) => port.choice(name, shares),
     members: port.members,
     paramsOf: port.paramsOf,
     spawn: port.spawn,

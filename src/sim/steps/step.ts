@@ -143,6 +143,8 @@ export interface OnNode {
   draw(distribution: Distribution, purpose?: string): Draw;
   /** Returns a uniform number in [0, 1) from the step's own random stream. */
   readonly uniform: () => number;
+  /** The step's choice among branches with these shares, which is the same on every node. */
+  choice(shares: readonly number[]): { choose(operationSeed: number, purpose: number): number };
   members(group: string): readonly NodeId[];
   /** The parameters of a node group, as its first node sees them. They exist once the run has started. */
   paramsOf(group: string): unknown;

@@ -10,8 +10,10 @@ import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
 import { keyPicker } from '../../language/keys/index.js';
 import { ownKey, unownedKey } from '../../language/keys/own.js';
+import type { Episode } from '../../model/episode.js';
 import type { RequestSpec } from '../../model/message.js';
 import { DELETE, type OperationKinds } from '../../model/operations.js';
+import { type DeclareEpisode, RARE_SHARE } from '../world/episodes.js';
 import { ReadAhead } from '../world/read-ahead.js';
 import type { ClientGroup } from './client-group.js';
 
@@ -40,6 +42,9 @@ export class Mix {
   private readonly keysMax: number;
   private readonly lastSeen = new Map<Json, Json>();
   private written = 0;
+  /** Each rare operation is an episode. */
+  private readonly rare: { readonly kind: Kind; readonly episode: Episode }[] = [];
+  private forced: Kind | undefined = undefined;
 
   /** @param clients returns at least the number of clients in the scenario, whose own keys are never drawn */
   constructor(
@@ -78,7 +83,28 @@ export class Mix {
   }
 
   nextKind(): Kind {
-    return this.only ?? this.kinds[this.draws.take() | 0]!;
+    const kind = this.only ?? this.kinds[this.draws.take() | 0]!;
+    return this.rare.length === 0 ? kind : this.counted(this.forced ?? kind);
+  }
+
+  declareEpisodes(declare: DeclareEpisode): void {
+    for (const kind of this.kinds) {
+      const force = () => {
+        this.forced = kind;
+        return true;
+      };
+      if (kind.weight > 0 && kind.weight <= RARE_SHARE)
+        this.rare.push({ kind, episode: declare({ name: `operation ${kind.f}`, force }) });
+    }
+  }
+
+  private counted(taken: Kind): Kind {
+    this.forced = undefined;
+    for (const { kind, episode } of this.rare) {
+      episode.chanced(kind.weight);
+      if (kind === taken) episode.occurred();
+    }
+    return taken;
   }
 
   /** Replaces uniform numbers by the indexes of kinds. */

@@ -52,6 +52,7 @@ type CallersPort = Pick<
   | 'spans'
   | 'storedValues'
   | 'meters'
+  | 'episodes'
   | 'recorder'
   | 'stream'
   | 'send'
@@ -179,6 +180,7 @@ export class Callers {
               ]),
             ),
         onBreakerChange: () => this.recordBreakers(node, group),
+        episode: (spec) => world.episodes.declare(node.group.name, spec, node),
         retryAllowance: () => world.recorder.allowance(node.name, `retry budget to ${group}`, first.id),
         poolFor: (policy) => this.handshakes.poolFor(edge, policy, first),
         // Give each edge its own meter, because a proxy has a separate connection pool for each member of the group.

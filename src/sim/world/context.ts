@@ -13,6 +13,7 @@ import type { Duration, Instant } from '../../kernel/time.js';
 import type { CallerConnection, OwnPool, PoolLimits } from '../../model/connections.js';
 import type { Disk, MeasureOptions } from '../../model/context.js';
 import type { ControlPlane } from '../../model/control-plane.js';
+import type { Episode, EpisodeSpec } from '../../model/episode.js';
 import type { Channel, FaultEffect } from '../../model/extensions.js';
 import type { Occupancy, ServeOptions, Ticket, WorkOptions } from '../../model/job.js';
 import type {
@@ -361,6 +362,10 @@ export class NodeContext implements ContextWithTimers {
 
   meter(spec: MeterSpec): Meter {
     return this.world.meters.of(this.node, spec);
+  }
+
+  episode(spec: EpisodeSpec): Episode {
+    return this.world.episodes.declare(this.node.group.name, spec, this.node);
   }
 
   controlPlane(): ControlPlane {

@@ -14,6 +14,7 @@ import type { Message, NodeId } from '../../model/message.js';
 import type { OperationKinds } from '../../model/operations.js';
 import type { Topology } from '../places/regions.js';
 import type { Conditions } from './conditions.js';
+import type { Episodes } from './episodes.js';
 import type { FamilyObservers } from './family-observers.js';
 import type { Inboxes } from './inbox.js';
 import type { MeasureRegistry } from './measures.js';
@@ -54,6 +55,7 @@ export interface WorldCore extends TimerPort {
   readonly conditions: Conditions;
   readonly measures: MeasureRegistry;
   readonly meters: Meters;
+  readonly episodes: Episodes;
   /** The recorded order of versions by group, if an expectation needs it. */
   readonly orders: ReadonlyMap<string, OrderRecord>;
   /** The current values in the stores, if a model reads them with `ctx.storedValue`. */

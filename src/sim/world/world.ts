@@ -29,6 +29,7 @@ import { addressesIn } from './addresses.js';
 import { Callers } from './callers.js';
 import { Conditions } from './conditions.js';
 import type { WorldCore } from './core.js';
+import { Episodes } from './episodes.js';
 import type { FamilyObservers } from './family-observers.js';
 import { addNodes, createGroup, type GroupOptions } from './groups.js';
 import { BACKLOG_MAX, guardText } from './guards.js';
@@ -107,6 +108,7 @@ export class World implements WorldCore {
   readonly conditions = new Conditions();
   readonly measures: MeasureRegistry;
   readonly meters: Meters;
+  readonly episodes: Episodes;
   readonly recorder: SeriesRecorder;
   readonly orders = new Map<string, OrderRecord>();
   storedValues: StoredValues | undefined = undefined;
@@ -145,6 +147,7 @@ export class World implements WorldCore {
     const { kernel, nodes } = this;
     this.recorder = new SeriesRecorder(options.borders ?? [0], kernel);
     this.meters = new Meters(this.recorder);
+    this.episodes = new Episodes(this.recorder);
     this.measures = new MeasureRegistry(this.recorder, this.keyClasses);
     // Events that a node schedules carry its incarnation, so that they can be ignored after a crash.
     this.event = {

@@ -2,9 +2,11 @@
  * Samples the entries that one node holds from before a run. They depend only on the seed and the key, so that variants
  * share random numbers.
  */
+
 import { log } from '../../../../src/model/index.js';
 import { createStreams, drawFrom, hashOf, mix } from '../../../../src/plugin-private.js';
 import type { Behaviour, Past, Place, Recalled } from '../../start.js';
+import { hottestOf } from './hottest.js';
 import { type History, type KeyLoad, type Lifetime, sampleEntry } from './key.js';
 import { isSampledAsRandom, pastUses, replaySpan } from './replay.js';
 import { firstAbove, type Steady, type SteadyStates } from './steady.js';
@@ -41,6 +43,7 @@ export function pastOf(
     spaces,
     span,
     span > 0 ? { from: -span, uses } : undefined,
+    hottestOf(steady, states.ends, usage.keyShare),
   );
 }
 
@@ -61,6 +64,7 @@ class SampledPast implements Past {
     private readonly spaces: ReadonlyMap<string, Space>,
     private readonly span: number,
     readonly replay: Past['replay'],
+    readonly hottest: Past['hottest'],
   ) {
     this.count = steady.count;
   }

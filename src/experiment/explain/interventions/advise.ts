@@ -89,7 +89,10 @@ export async function withAdvice(
   const safety = screen && hunt?.(bench, clues, detail.seed);
   const trials =
     screen &&
-    trialsOf({ bench, clues, screen, result, runner, safety }, await shortened(screen, bench, clues));
+    trialsOf(
+      { bench, clues, screen, result, runner, safety },
+      times?.plan?.forced ? screen : await shortened(screen, bench, clues),
+    );
   const diagnosis = { causes: [], tried: [], runs: 0, complete: false };
   if (trials === undefined) return { ...report, result: { ...result, advice: [], diagnosis } };
   const candidates = candidatesOf(design).filter(isWanted);
@@ -118,7 +121,8 @@ function timesOfFailure(
     reasons.some(({ kind }) => kind === 'growing backlog')
   )
     return laterPeriod(shown, Math.round(continuedTo_s * SECOND));
-  return shown.plan?.isChosen || heldUntil_s !== undefined || extendedFrom_s || moved ? shown : undefined;
+  const { isChosen, forced } = shown.plan ?? {};
+  return isChosen || forced || heldUntil_s !== undefined || extendedFrom_s || moved ? shown : undefined;
 }
 
 /** Runs at other times may check fewer expectations than the result lists. */

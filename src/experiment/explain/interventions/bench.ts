@@ -7,21 +7,23 @@ import { ifMistake, type LoadedScenario } from '../../../scenario/source.js';
 import { isMovable } from '../../../scenario/timing.js';
 import { withHastened } from '../../run/hastened.js';
 import type { Point } from '../../run/job.js';
-import { withShortened, withTimes } from '../../run/other-times.js';
+import { withForced, withShortened, withTimes } from '../../run/other-times.js';
 import { withProgress } from '../../run/progress.js';
 import { type PlannedScenario, type RunPlan, withPlan } from '../../run/run-plan.js';
 import type { Runner } from '../../run/runs.js';
 import { needsPilots } from '../../run/warm-up.js';
 import { workOf } from '../../verdict/budget.js';
+import { SEEDS } from '../../verdict/constants.js';
 import type { Evaluator } from '../../verdict/evaluator.js';
 import { addsRuns } from '../../verdict/stopping.js';
 import { decideVariant } from '../../verdict/study.js';
 import { hasOpenTimes, hasOpenWarmUp } from '../../verdict/times/horizon.js';
-import { checking, evaluatorOf, type Trial } from '../../verdict/trials.js';
-import { begin, runVariants, withChosenTimes } from '../../verdict/variants.js';
+import { checking, evaluatorOf, type Trial, trialOf } from '../../verdict/trials.js';
+import { begin, runProcedure, runVariants, withChosenTimes } from '../../verdict/variants.js';
 import type { Decision } from '../../verdict/verdict.js';
 import type { Editable } from './candidate.js';
 import type { Excerpt } from './excerpt.js';
+import { longRunObservation, unforced } from './long-run.js';
 import { type Observation, observationOf } from './observation.js';
 
 interface Observing {
@@ -101,10 +103,14 @@ export function createBench(
   };
   const warmed = withCommonWarmUp(() => pointOf([], 0, false), runner);
   const observe: Bench['observe'] = async (variants, seeds, options = {}) => {
-    const { wanted, stopsIfHopeless, excerpt, hasOwnTimes } = options;
+    const { wanted, excerpt, hasOwnTimes } = options;
+    const isWeighted = !hasOwnTimes && shown !== undefined && unforced(shown) !== undefined;
+    const stopsIfHopeless = isWeighted ? undefined : options.stopsIfHopeless;
     const observations = variants.map((): Observation | undefined => undefined);
     const collect = (point: Point) =>
-      collectorOf(point, seeds.length, stopsIfHopeless ? untilStopped : wanted);
+      isWeighted
+        ? collectorOf(point, seeds.length, () => SEEDS.min)
+        : collectorOf(point, seeds.length, stopsIfHopeless ? untilStopped : wanted);
     const points = hasOwnTimes
       ? variants.map((changes, index) => ({ ...statedWith(changes, seeds[0]!), index }))
       : await warmed(variants.map((changes, i) => pointOf(changes, i, changes.length > 0 && !wanted)));
@@ -122,7 +128,10 @@ export function createBench(
         count(counts, (excerpt ? points[variant.index]! : variant).scenario, pace, collector.trial);
       const { evaluator } = collector.trial;
       if (!isComplete || evaluator.runs.length === 0) continue;
-      const observation = observationOf(variant.scenario, evaluator);
+      const observation = isWeighted
+        ? await overLongRun(variant, collector.trial, runner)
+        : observationOf(variant.scenario, evaluator);
+      if (observation === undefined) continue;
       observations[variant.index] = observation;
       if (isChanged || excerpt) continue;
       eventsMax = Math.ceil(EVENTS.factor * observation.events) + EVENTS.extra;
@@ -149,6 +158,17 @@ export function createBench(
     },
     counts,
   };
+}
+
+/** Adds the runs of the same seeds without the forced episode. */
+async function overLongRun(variant: Point, forced: Trial, runner: Runner): Promise<Observation | undefined> {
+  const seeds = forced.evaluator.runs.map(({ seed }) => seed);
+  const calm = await runProcedure(
+    trialOf(unforced(forced.scenario)!, variant.models, seeds),
+    variant,
+    runner,
+  );
+  return calm && longRunObservation(calm, forced);
 }
 
 /** Counts the latest run of a variant of `whole`. */
@@ -212,7 +232,8 @@ function atTimesOf(
   isChanged: boolean,
 ): LoadedScenario {
   if (shown?.timing === undefined) return variant;
-  const scenario = withHastened(withShortened(variant.scenario, shown.plan?.shortened), shown.plan?.hastened);
+  const { shortened, hastened, forced } = shown.plan ?? {};
+  const scenario = withForced(withHastened(withShortened(variant.scenario, shortened), hastened), forced);
   const { warmUp, warmUpBy, duration, timing, plan } = shown;
   const times = {
     ...(warmUpBy.kind === 'time' && { warmUp }),

@@ -46,6 +46,7 @@ export const FAULTS: Readonly<Record<string, readonly string[]>> = {
   outage: ['nodes', 'downMax'],
   degrade: ['nodes', 'to', 'link', 'flapping'],
   partition: ['shape'],
+  force: ['nodes', 'episode'],
 };
 
 /** The expectations that are queries of the record. */

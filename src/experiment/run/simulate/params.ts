@@ -13,6 +13,7 @@ import type { NodeId } from '../../../model/message.js';
 import type { Draw, DrawByOperation, ParamSpec, Route } from '../../../model/params.js';
 import type { NodeGroup, ParamSetting } from '../../../scenario/scenario.js';
 import { pushingTo } from '../../../sim/sessions/sessions.js';
+import { branchesOf } from '../../../sim/steps/branches.js';
 import { compileSteps } from '../../../sim/steps/index.js';
 import { spawn, stateOfTask } from '../../../sim/world/background.js';
 import { compileDraw, type DrawFactory } from '../../../sim/world/draw.js';
@@ -36,7 +37,8 @@ export function compileParams(
     const kind = specs[name]?.kind;
     if (kind === 'delay') drawn.push({ name, bind: bindDelay(world, setting) });
     else if (kind === 'delays') drawn.push({ name, bind: bindDelays(world, setting) });
-    else if (kind === 'steps') drawn.push({ name, bind: bindOperations(world, setting, numbers) });
+    else if (kind === 'steps')
+      drawn.push({ name, bind: bindOperations(world, group.name, setting, numbers) });
     else if (typeof setting === 'object') shared[name] = sharedValue(kind, setting, numbers);
   }
   if (drawn.length === 0) return () => shared;
@@ -104,6 +106,7 @@ function bindDelays(world: World, setting: ParamSetting): Bind {
 
 function bindOperations(
   world: World,
+  own: string,
   setting: ParamSetting,
   numbers: ReadonlyMap<string, readonly NodeId[]>,
 ): Bind {
@@ -124,6 +127,7 @@ function bindOperations(
           return stream();
         };
       },
+      choice: (step, shares) => branchesOf(world.episodes, own, step, shares),
       members: (group) => numbers.get(group)!,
       paramsOf: (group) => world.nodes[numbers.get(group)![0]!]!.ctx.params,
       spawn: (process) => spawn(world, world.nodes[id]!, process),

@@ -3,7 +3,7 @@
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
 import type { RunPeriod } from '../../../analysis/results/follow-up.js';
 import { triggerText } from '../../../analysis/results/stability.js';
-import { SECOND } from '../../../kernel/time.js';
+import { type Duration, SECOND } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Override } from '../../../scenario/settings.js';
 import type { LoadedScenario, ScenarioFile } from '../../../scenario/source.js';
@@ -11,6 +11,7 @@ import { type Examination, type Examined, rateIn } from '../../collapse/examine.
 import type { Design } from '../../collapse/triggers.js';
 import type { Load } from '../../run/load.js';
 import type { Runner } from '../../run/runs.js';
+import { extremesOf } from '../../verdict/statistics/extremes.js';
 import { withPeriod } from '../../verdict/times/horizon.js';
 import { collectFinished, runVariant } from '../../verdict/variants.js';
 
@@ -33,6 +34,8 @@ export interface Laboratory extends Pick<AtLimit, 'source' | 'seed'> {
   readonly load: number;
   readonly stated: number;
   readonly runner: Runner;
+  /** The longest response time at the limit. */
+  readonly response: Duration;
   /** The number of operations for which the budget suffices. */
   readonly affordable: number;
   /** The scenarios that repeat the results, by file name. */
@@ -59,6 +62,7 @@ export function createLaboratory(limit: AtLimit, load: number, stated: number, r
     load,
     stated,
     runner,
+    response: extremesOf(metrics).response,
     affordable:
       (Math.max(0, runner.budget?.left ?? Infinity) * rateIn(metrics) * metrics.duration) /
       SECOND /

@@ -3,14 +3,10 @@
 import type { MeanTime } from '../../../analysis/results/stability.js';
 import { SECOND } from '../../../kernel/time.js';
 import { examine } from '../../collapse/examine.js';
-import { processOf } from '../../collapse/excursions.js';
-import { meanTimeOf } from '../../collapse/splitting.js';
 import type { Trial } from '../../collapse/trial.js';
-import { shortestSizeOf } from '../../collapse/triggers.js';
+import { meanTimeOf } from '../../verdict/mean-time.js';
+import { runProcedure } from '../../verdict/variants.js';
 import type { Laboratory } from './laboratory.js';
-
-/** An excursion is followed for this many operations, or for this multiple of the shortest trigger if that is longer. */
-const HORIZON = { operations: 2000, triggers: 8 };
 
 /** `trial` is one that ends in a collapse at the laboratory's load. */
 export async function meanTimesOf(lab: Laboratory, trial: Trial | undefined): Promise<readonly MeanTime[]> {
@@ -34,23 +30,18 @@ async function meanTimeAt(
   if (runner.stopped) return undefined;
   if (tested?.outcome !== 'collapses')
     return { ...none, why: 'no tested trigger leads to a collapse at this load' };
-  const horizon = Math.max(
-    (HORIZON.operations / design.rate) * SECOND,
-    HORIZON.triggers * shortestSizeOf(design.scenario),
+  const pace = { rate: design.rate, response: lab.response };
+  const point = { ...design, name: `${lab.source.file}: mean time to collapse` };
+  const split = await runProcedure(
+    meanTimeOf(design.scenario, pace, lab.seed, { work: Infinity }),
+    point,
+    runner,
   );
-  const line = runner.progress({ label: `${lab.source.file}: mean time to collapse`, runs: undefined });
-  let runs = 0;
-  // The runs take place in this thread, which must still notice an interrupt.
-  const { process, events } = processOf(design, Math.ceil(horizon), async () => {
-    line.update(runs++);
-    await runner.pause?.();
-  });
-  const split = await meanTimeOf(process, lab.seed, () => runner.stopped).finally(() => line.end());
   if (split === undefined) return undefined;
-  const { time, levels } = split;
-  const spent = { ...none, levels, events: events() };
+  const { time, levels, events } = split;
+  const spent = { ...none, levels, events };
   if (time === undefined)
     return { ...spent, why: 'random variation of the queues did not lead towards a collapse' };
-  const high_s = time.high === Infinity ? null : time.high;
-  return { ...spent, mean_s: time.mean, low_s: time.low, high_s, why: null };
+  const high_s = time.high === Infinity ? null : time.high / SECOND;
+  return { ...spent, mean_s: time.mean / SECOND, low_s: time.low / SECOND, high_s, why: null };
 }

@@ -334,7 +334,7 @@ const countsTest = (limit: Compared, runs: readonly Counts[]): Test =>
 const isAbove = ({ comparison, bound }: Compared, value: number): boolean =>
   comparison === '<' || comparison === '>=' ? value >= bound : value > bound;
 
-function countsAbove(bound: Compared, sample: Sample): Counts {
+export function countsAbove(bound: Compared, sample: Sample): Counts {
   const { values, bins = [], unfinished = 0 } = sample;
   const binned = sumOf(bins, ({ count, max }) => (isAbove(bound, max) ? count : 0));
   return {

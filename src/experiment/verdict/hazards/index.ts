@@ -11,7 +11,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import { CORES, CPU_LIMIT } from '../../../sim/pods/resources.js';
 import type { RunSummary } from '../../run/summary.js';
 import { leakReasons } from './pods/memory.js';
-import { rareEventFor } from './pods/rare-events.js';
+import { killFor } from './pods/plausible-kills.js';
 import { type ModelFacts, unaddressedIn, unsettledReasons } from './unfinished-work.js';
 import { unpushedFor } from './unpushed-messages.js';
 
@@ -53,8 +53,7 @@ export const doubtAbout = (
   runs: readonly Pick<RunSummary, 'measures' | 'unpushed' | 'pods'>[],
   scenario: Scenario,
 ): ExpectationReason | undefined =>
-  unpushedFor(bound, observed, runs) ??
-  (value === undefined ? undefined : rareEventFor(bound, value, runs, scenario));
+  unpushedFor(bound, observed, runs) ?? (value === undefined ? undefined : killFor(bound, runs, scenario));
 
 /** The meter that may allow a resource less work than its servers could do. */
 export const quotaOf = (resource: string): string | undefined => (resource === CORES ? CPU_LIMIT : undefined);

@@ -78,6 +78,7 @@ export async function sendRuns(
 const isRefinable = ({ seeds, reasons, followUp = {} }: Result): boolean =>
   seeds.length < SEEDS.max &&
   (followUp.moved ?? followUp.heldUntil_s ?? followUp.longerDay ?? followUp.extendedFrom_s) === undefined &&
+  followUp.episodes === undefined &&
   reasons.every(({ kind }) => kind !== 'drift');
 
 /** Copies the result of a search to a report of more runs, if those fail too. */

@@ -6,13 +6,16 @@
 import { type Instant, SECOND } from '../../../kernel/time.js';
 import type { Breaker } from '../../../model/policy.js';
 
-interface Window {
+export interface Window {
   /** Records a call when it arrives at the breaker, even if the breaker then rejects it. */
   called?(now: Instant): void;
   /** Counts an outcome; returns whether the breaker should open. */
   add(ok: boolean, now: Instant): boolean;
   /** Called when the breaker closes again. */
   clear(now: Instant): void;
+  /** The calls in the window, and the number of them that would have to fail in addition to open the breaker. */
+  calls(): number;
+  lacking(): number;
 }
 
 type Share = Extract<Breaker, { readonly kind: 'share' }> & { readonly min: number };
@@ -32,7 +35,7 @@ export function createWindow(data: Exclude<Breaker, { readonly kind: 'none' }>):
   if (window !== 'sampled') return recent(settings);
   const counted = within === Infinity ? recent(settings) : sampled(settings);
   return {
-    add: counted.add,
+    ...counted,
     clear(now) {
       // The probe that closed the breaker is the first sample.
       counted.clear(now);
@@ -57,8 +60,13 @@ function inRow(most: number): Window {
     clear() {
       failed = 0;
     },
+    calls: () => 0,
+    lacking: () => most - failed,
   };
 }
+
+const lackingIn = (share: number, min: number, calls: number, failures: number): number =>
+  Math.ceil(share * Math.max(min, calls)) - failures;
 
 function recent({ share, last, within, min, window }: Share): Window {
   let seen: { readonly ok: boolean; readonly at: Instant }[] = [];
@@ -83,6 +91,8 @@ function recent({ share, last, within, min, window }: Share): Window {
       head = 0;
       failed = 0;
     },
+    calls: () => seen.length - head,
+    lacking: () => lackingIn(share, min, seen.length - head, failed),
   };
 }
 
@@ -105,6 +115,8 @@ function rolling({ share, within, min, buckets = 10 }: Share): Window {
       return (min === 1 || counts.calls >= min) && counts.failures / counts.calls > share;
     },
     clear() {},
+    calls: () => counts.calls,
+    lacking: () => lackingIn(share, min, counts.calls, counts.failures),
   };
 }
 
@@ -129,6 +141,8 @@ function sampled({ share, within, min }: Share): Window {
       counts = new Buckets(buckets);
       began = -Infinity;
     },
+    calls: () => counts.calls,
+    lacking: () => lackingIn(share, min, counts.calls, counts.failures),
   };
 }
 

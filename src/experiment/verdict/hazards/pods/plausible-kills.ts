@@ -1,36 +1,30 @@
-/** Finds a rare event that the runs may have missed, and that would break a bound: a kill, or a long pause. */
+/** Finds a kill for lack of memory that the runs may have missed by chance. */
 
 import type { ExpectationReason } from '../../../../analysis/results/expectation-reason.js';
 import type { PodUse } from '../../../../analysis/results/pods.js';
 import { mean } from '../../../../analysis/stats/interval.js';
-import { roundUp } from '../../../../analysis/stats/round-up.js';
 import { studentCdf } from '../../../../analysis/stats/student.js';
 import { greatest, sumOf } from '../../../../kernel/collect.js';
 import { SECOND } from '../../../../kernel/time.js';
-import { boundedBy, isLowerBetter, isStatistical } from '../../../../scenario/expectations/bounded.js';
-import { type Expectation, isMetric } from '../../../../scenario/expectations/index.js';
+import { isStatistical } from '../../../../scenario/expectations/bounded.js';
+import type { Expectation } from '../../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../../scenario/scenario.js';
-import { KILL, PAUSE_BACKLOG_FACTOR, PAUSES_NEEDED } from '../../constants.js';
+import { KILL } from '../../constants.js';
 import { isCapped, riskOfKill } from './concurrent-work.js';
 import { byGroup, type Runs } from './memory.js';
 
 type Uses = readonly PodUse[];
 type Peaks = readonly (number | null)[];
 
-/** Returns why `value` may not hold up. Such a reason states the duration or the number of runs that would settle it. */
-export function rareEventFor(
+/** Returns why a bound may not hold up. Such a reason states the number of runs that would settle it. */
+export function killFor(
   expectation: Expectation,
-  value: number,
   runs: Runs,
   scenario: Scenario,
 ): ExpectationReason | undefined {
   if (!isStatistical(expectation) || expectation.kind === 'cost' || expectation.kind === 'memory')
     return undefined;
-  const groups = byGroup(runs);
-  return [
-    ...groups.flatMap((uses) => rarePause(expectation, value, uses, scenario) ?? []),
-    ...groups.flatMap((uses) => plausibleKill(uses, scenario) ?? []),
-  ][0];
+  return byGroup(runs).flatMap((uses) => plausibleKill(uses, scenario) ?? [])[0];
 }
 
 /** If a run has a kill, the runs sample its effect, and the usual intervals apply. */
@@ -95,50 +89,4 @@ function mayExceed(runs: readonly Peaks[], limit: number): boolean {
   const spread = Math.sqrt((squares / freedom) * (1 + 1 / runs.length));
   const independent = Math.max(runs.length - 1, freedom / KILL.windowsPerObservation);
   return sumOf(full, ({ centre }) => studentCdf((centre - limit) / spread, independent)) > KILL.riskMax;
-}
-
-function rarePause(
-  expectation: Expectation,
-  value: number,
-  uses: Uses,
-  scenario: Scenario,
-): ExpectationReason | undefined {
-  const pauses = uses.flatMap(({ memory }) => memory?.heap?.longestPause ?? []);
-  if (pauses.length === 0) return undefined;
-  const pause_s = mean(pauses.map((each) => each.pause_s));
-  const every_s = 1 / mean(pauses.map((each) => 1 / each.every_s));
-  const nodes = mean(pauses.map((each) => each.nodes));
-  const needed = boundedBy(expectation)!.isMaximum
-    ? PAUSES_NEEDED.perRun
-    : PAUSES_NEEDED.total / pauses.length;
-  const span_s = every_s * Math.min(1, needed / nodes);
-  const { warmUp, duration } = scenario;
-  if (duration - warmUp >= span_s * SECOND) return undefined;
-  if (!mayBreak(expectation, value, pause_s * SECOND, pause_s / every_s, scenario)) return undefined;
-  // The margin covers a warm-up that grows with the duration, and another estimate of the cycle.
-  const durationNeeded_s = roundUp(Math.ceil(warmUp / SECOND + 1.25 * span_s));
-  return { kind: 'rare pause', group: uses[0]!.group, pause_s, every_s, durationNeeded_s };
-}
-
-/** Whether pauses of this length in ns, which take this share of the time, could move `value` beyond the bound. */
-function mayBreak(
-  expectation: Expectation,
-  value: number,
-  pause: number,
-  share: number,
-  { clients, nodes }: Scenario,
-): boolean {
-  const metric = boundedBy(expectation)!;
-  const margin = Math.abs(metric.bound - value);
-  const affected = PAUSE_BACKLOG_FACTOR * share;
-  if (metric.unit === 'ratio') {
-    if (!metric.isMaximum) return affected >= margin;
-    const policies = [...clients, ...nodes.flatMap(({ calls }) => Object.values(calls))];
-    return policies.some(({ timeout = Infinity }) => pause >= timeout);
-  }
-  if (metric.unit !== 'duration' || !isLowerBetter(metric) || pause < margin) return false;
-  if (metric.isMaximum || !isMetric(expectation)) return true;
-  return expectation.metric.kind === 'quantile'
-    ? affected >= 1 - expectation.metric.quantile
-    : affected * pause >= margin;
 }

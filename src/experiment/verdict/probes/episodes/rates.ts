@@ -1,0 +1,53 @@
+/** The episodes that the runs of an undisturbed system imply, with their rates. */
+
+import { EPISODE_COUNTS, type ImpliedEpisode } from '../../../../analysis/record/implied-episodes.js';
+import { PROJECTION_HORIZON } from '../../../../analysis/record/stocks.js';
+import { merged } from '../../../../analysis/record/track.js';
+import { type Estimate, tripRate } from '../../../../analysis/stats/trip-rate.js';
+import type { Duration } from '../../../../kernel/time.js';
+import { EPISODES } from '../../constants.js';
+import type { KeptRun } from '../../evaluator.js';
+import type { Trial } from '../../trials.js';
+
+export type Named = Pick<ImpliedEpisode, 'group' | 'name'>;
+
+export interface Rated extends Named {
+  /** The occurrences per ns in the long run. */
+  readonly rate: Estimate;
+  /** The length that the mechanism states, or 0. */
+  readonly lasts: Duration;
+  /** The mean occurrences in one of the runs. */
+  readonly seen: number;
+}
+
+export const lengthOf = ({ scenario }: Trial): Duration => scenario.duration - scenario.warmUp;
+
+export const seenIn = ({ implied = [] }: KeptRun, { group, name }: Named): number =>
+  implied.find((each) => each.group === group && each.name === name)?.seen ?? 0;
+
+/** The most frequent episode comes first. */
+export function episodesIn(calm: Trial): Rated[] {
+  const { runs } = calm.evaluator;
+  const time = runs.length * lengthOf(calm);
+  const all = Map.groupBy(
+    runs.flatMap(({ implied = [] }) => implied),
+    ({ group, name }) => `${group} ${name}`,
+  );
+  return Array.from(all.values(), (own): Rated => {
+    const { group, name, threshold } = own[0]!;
+    const counts = merged(EPISODE_COUNTS, own);
+    const value = counts.expected / time;
+    const units = Math.max(1, ...own.map((each) => each.units));
+    const rate = threshold ? tripRate(threshold, counts, units, time) : { value, low: value, high: value };
+    return { group, name, rate, lasts: threshold?.lasts ?? 0, seen: counts.seen / runs.length };
+  }).sort((a, b) => b.rate.value - a.rate.value);
+}
+
+/** Those that may come within the life of a system, but that its runs do not sample. */
+export const rareIn = (calm: Trial): Rated[] =>
+  episodesIn(calm).filter(({ rate, seen }) => {
+    const isCommon = seen >= Math.max(EPISODES.common, EPISODES.seenShare * rate.value * lengthOf(calm));
+    return !isCommon && rate.high * PROJECTION_HORIZON >= EPISODES.negligible;
+  });
+
+export const isExpected = ({ rate }: Pick<Rated, 'rate'>): boolean => rate.value * PROJECTION_HORIZON >= 1;
