@@ -26,10 +26,12 @@ export const rareEpisode: Chart = {
   spec({ result }) {
     const episode = leadOf(result)!;
     const { windows, name, lasts_s } = episode;
-    const failed = windows.map(({ time_s, failed: share }) => ({ time_s, value: 100 * share }));
+    const failed = windows.map(({ time_s, failed: share }) => ({ time_s, value: share }));
     const slowest = windows.map(({ time_s, slowest_ms }) => ({ time_s, value: slowest_ms }));
     const panels = [
-      ...(failed.some(({ value }) => value > 0) ? [panel(failed, 'failed', '%', OKABE_ITO.vermilion)] : []),
+      ...(failed.some(({ value }) => value > 0)
+        ? [panel(failed, 'failed', 'ratio', OKABE_ITO.vermillion)]
+        : []),
       panel(slowest, 'longest latency', 'ms', OKABE_ITO.blue),
     ];
     const followed = lasts_s === null && `The runs follow it for ${roughTime(windows.at(-1)!.time_s)}.`;
@@ -53,12 +55,7 @@ function panel(values: readonly Point[], name: string, unit: string, color: stri
     scale: { domain, nice: false },
     title: 'time since the episode began (s)',
   };
-  const y = {
-    field: 'value',
-    type: 'quantitative',
-    scale: { domain: [0, top], nice: false },
-    axis: unitAxis([0, top], name, unit, PANEL_HEIGHT),
-  };
+  const y = { field: 'value', ...unitAxis([0, top], name, unit, PANEL_HEIGHT) };
   return {
     width: WIDTH,
     height: PANEL_HEIGHT,

@@ -1,7 +1,7 @@
 /** Writes what `foretell limit` has found about a collapse: the triggers, the load to shed, the margin and the mean time. */
 
 import { aftermathText } from '../../src/analysis/check/collapse.js';
-import { formatDuration, formatNumber, roughTime, trimZeros } from '../../src/analysis/format.js';
+import { roughTime } from '../../src/analysis/format.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import { type TrialResult, type Trigger, triggerText } from '../../src/analysis/results/stability.js';
 import { greatest } from '../../src/kernel/collect.js';

@@ -41,7 +41,15 @@ export function createStreams(seed: string): Streams {
 export function createBranchingStreams(seed: string): Streams & { branch(seed: string): void } {
   let current = createStreams(seed);
   return {
-    named: (purpose) => Object.assign(() => current.named(purpose)(), { isBranching: true } as const),
+    named(purpose) {
+      let source: Streams | undefined;
+      let stream: Stream;
+      const draw = () => {
+        if (source !== current) [source, stream] = [current, current.named(purpose)];
+        return stream();
+      };
+      return Object.assign(draw, { isBranching: true } as const);
+    },
     branch(next) {
       current = createStreams(next);
     },

@@ -83,7 +83,8 @@ function processOf(design: System, { start, sampled, horizon, loadAt }: Splittin
       const records: (Prefix & { readonly level: number })[] = [];
       let isOver = false;
       run(branched, from.at + horizon, (level, event, at) => {
-        if (level > (records.at(-1)?.level ?? 0)) records.push({ ...branched, events: event, at, level });
+        if (level > (records.at(-1)?.level ?? 0))
+          records.push({ seed: from.seed, branches: branched.branches, events: event, at, level });
         isOver = level <= floor || level >= ceiling;
         return isOver;
       });
@@ -121,6 +122,7 @@ function replay(
   hasOneWindow: boolean,
 ): RunRecord {
   const streams = createBranchingStreams(prefix.seed);
+  const { branches, events: first } = prefix;
   let world: World;
   let next = 0;
   let isOver = false;
@@ -134,9 +136,9 @@ function replay(
       world = built;
     },
     onEvent(_, { events, now }) {
-      while (prefix.branches[next]?.event === events) streams.branch(prefix.branches[next++]!.seed);
-      if (isOver || events < prefix.events || events % Math.ceil(world.nodes.length / NODES_PER_EVENT) !== 0)
-        return;
+      while (next < branches.length && branches[next]!.event === events)
+        streams.branch(branches[next++]!.seed);
+      if (isOver || events < first || events % Math.ceil(world.nodes.length / NODES_PER_EVENT) !== 0) return;
       isOver = now >= duration || watch(world.stations.jobs() + world.meters.queued(), events, now);
       if (isOver) world.giveUp('the excursion is over');
     },

@@ -96,8 +96,8 @@ export const COLLAPSE = {
   followed: { operations: 600, responses: 12 },
   /** The pilot gives up if a level is reached less often than once in this multiple of 30 days. */
   beyond: 30,
-  /** Replications are added in steps, until the interval is on one side of 30 days, or within `precision` of the rate. */
-  replications: { min: 4, step: 2, max: 24 },
+  /** Replications are added in steps, until the time is clearly on one side of 30 days, or within `precision` of the rate. */
+  replications: { min: 4, step: 2, maxToDecide: 10, max: 24 },
   precision: 0.3,
 } as const;
 

@@ -10,7 +10,7 @@ import { withoutRecurring, withTimes } from '../run/other-times.js';
 import type { PlannedScenario } from '../run/run-plan.js';
 import { seedsOf } from '../run/simulate.js';
 import type { Splitting, SplittingPlan } from '../run/splitting.js';
-import { COLLAPSE } from './constants.js';
+import { CLEAR_FACTOR, COLLAPSE } from './constants.js';
 import { checking, type Procedure } from './trials.js';
 
 export interface MeanTime {
@@ -33,6 +33,8 @@ interface Limits {
   readonly work: number;
   /** If it is set, it is enough to know on which side of this time the mean lies. */
   readonly against?: Duration;
+  /** Set if the estimate of the pilot is enough. It has no interval. */
+  readonly isRough?: boolean | undefined;
 }
 
 export function* meanTimeOf(
@@ -64,11 +66,14 @@ export function* meanTimeOf(
     };
     return all;
   }
-  const [first, ...seeds] = seedsOf(seed, 1 + COLLAPSE.replications.max);
+  const [first, ...seeds] = seedsOf(seed, 1 + COLLAPSE.replications[against ? 'maxToDecide' : 'max']);
   const [pilot] = yield* split(plan, [first!]);
   const ladder = pilot?.ladder;
   const isBeyond = pilot !== undefined && pilot.rate < plan.rateMin;
   if (ladder === undefined) return { levels: 0, events, ...(isBeyond && { atLeast: against! }) };
+  const levels = ladder.levels.length;
+  const rough = 1 / pilot!.rate;
+  if (limits.isRough) return { levels, events, time: { mean: rough, low: rough, high: rough } };
   const rates: number[] = [];
   const { min, step } = COLLAPSE.replications;
   for (let cost = 0; rates.length < seeds.length && !isKnown(rates, against) && events + cost <= work;) {
@@ -79,7 +84,6 @@ export function* meanTimeOf(
     rates.push(...done.map(({ rate }) => rate));
     cost = ((events - before) * step) / next.length;
   }
-  const levels = ladder.levels.length;
   // An estimate that rests on one or two replications has no meaningful interval.
   if (rates.filter((rate) => rate > 0).length < min - 1) return { levels, events };
   const { low, high } = meanInterval(rates)!;
@@ -111,5 +115,5 @@ function isKnown(rates: readonly number[], against: Duration | undefined): boole
   const interval = rates.length >= COLLAPSE.replications.min ? meanInterval(rates) : undefined;
   if (interval === undefined) return false;
   if (against === undefined) return interval.high < (1 + COLLAPSE.precision) * mean(rates);
-  return interval.high * against < 1 || interval.low * against > 1;
+  return interval.high * against < 1 || mean(rates) * against > CLEAR_FACTOR;
 }

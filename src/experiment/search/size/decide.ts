@@ -1,5 +1,6 @@
 /** Gives a value the verdict of `foretell run`. Until then, it has only the verdict of its measured period. */
 
+import { decidingEpisode } from '../../../analysis/results/follow-up.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import type { Runner } from '../../run/runs.js';
 import { isAboutLater, verdictOfReason } from '../../verdict/reasons.js';
@@ -64,7 +65,7 @@ export async function decideValue(
   if (decision === undefined) return undefined;
   const { followUp, shown, settings } = decision;
   const evaluation = evaluationAfter(decision, value.evaluation);
-  const isConfirmed = !isScouting || followUp.heldUntil_s === undefined;
+  const isConfirmed = !isScouting || (followUp.heldUntil_s ?? decidingEpisode(followUp)) === undefined;
   const { excess, side } = probeAt(value.number, evaluation, isConfirmed);
   // The metric of another period lies on another curve.
   const probe = {

@@ -12,11 +12,11 @@ import { SECOND } from '../../../kernel/time.js';
 import { isStatistical } from '../../../scenario/expectations/bounded.js';
 import { feedbackFrom } from '../../run/feedback.js';
 import { changesOf } from '../../run/stated-changes.js';
-import { ALLOWANCE, COLLAPSE } from '../constants.js';
+import { ALLOWANCE, COLLAPSE, GROWTH } from '../constants.js';
 import { operationsOf } from '../evaluator.js';
 import { meanTimeOf } from '../mean-time.js';
 import { extremesOf } from '../statistics/extremes.js';
-import { confirmedMiss, type Inquiry, isComplete, type Procedure, type Trial } from '../trials.js';
+import { confirmedMiss, type Inquiry, isComplete, isMissed, type Procedure, type Trial } from '../trials.js';
 import { calmRuns, forcedRun, isOfLongRun, staysDown } from './episodes/forcing.js';
 import { lengthOf } from './episodes/rates.js';
 import { reportOf } from './episodes/report.js';
@@ -39,6 +39,7 @@ function mayTip({ scenario, evaluator: { merged } }: Trial): boolean {
 function* testCollapse(found: Findings, inquiry: Inquiry): Procedure<Findings> {
   const calm = yield* calmRuns(found, 1, inquiry);
   if (!isComplete(calm) || !mayTip(calm)) return found;
+  const { isScouting } = inquiry;
   const { merged, runs } = calm.evaluator;
   const { group, wait, response } = extremesOf(merged);
   const lasts = roundedUp(Math.ceil(COLLAPSE.reach * wait), 2);
@@ -54,11 +55,19 @@ function* testCollapse(found: Findings, inquiry: Inquiry): Procedure<Findings> {
     { action, duration: lasts, lasts, length, isOver: () => true },
     inquiry,
   );
-  const down = yield* staysDown(forced, calm, lasts, inquiry);
+  const down = yield* staysDown(
+    forced,
+    { lasts, length: Math.min(lengthOf(calm), GROWTH * length) },
+    inquiry,
+  );
   if (down === undefined) return found;
 
   const loadAt = changesOf(calm.scenario).length > 0 ? calm.scenario.warmUp : undefined;
-  const limits = { work: ALLOWANCE.sample * inquiry.workLeft, against: PROJECTION_HORIZON };
+  const limits = {
+    work: ALLOWANCE.sample * inquiry.workLeft,
+    against: PROJECTION_HORIZON,
+    isRough: isScouting,
+  };
   const split = yield* meanTimeOf(calm.scenario, { rate, response, loadAt }, runs[0]!.seed, limits);
   const atLeast = split.time?.low ?? split.atLeast;
   const vulnerable = { group, stall_s: lasts / SECOND, ...(atLeast && { atLeast_s: atLeast / SECOND }) };
@@ -66,7 +75,7 @@ function* testCollapse(found: Findings, inquiry: Inquiry): Procedure<Findings> {
     return withFacts(found, { vulnerable });
   const { mean, low, high } = split.time;
   const episode = { group, name: 'collapse', rate: { value: 1 / mean, low: 1 / high, high: 1 / low }, lasts };
-  if (high > PROJECTION_HORIZON) {
+  if (mean > PROJECTION_HORIZON) {
     const reason = {
       kind: 'near collapse',
       group,
@@ -76,7 +85,7 @@ function* testCollapse(found: Findings, inquiry: Inquiry): Procedure<Findings> {
     } as const;
     return { ...found, end: { shown: found.measured, reasons: [reason, ...firmReasonsOf(found, inquiry)] } };
   }
-  const missed = yield* confirmedMiss(down, inquiry);
+  const missed = isScouting && isMissed(down) ? down : yield* confirmedMiss(down, inquiry);
   const episodes = [reportOf({ episode, forced }, { isDeciding: true, isLasting: true })];
   return missed ? missedIn(missed, found, { episodes }) : found;
 }

@@ -28,7 +28,7 @@ import {
 } from '../trials.js';
 import { calmRuns, forcedRun, hasRecovered, isOfLongRun, seedsIn, staysDown } from './episodes/forcing.js';
 import { isWeighted, overLongRun, resultIn, strainOf, type Tested } from './episodes/long-run.js';
-import { episodesIn, isExpected, type Rated, rareIn, seenIn } from './episodes/rates.js';
+import { episodesIn, isExpected, lengthOf, type Rated, rareIn, seenIn } from './episodes/rates.js';
 import { reportOf } from './episodes/report.js';
 import { type Findings, firmReasonsOf, missedIn, type Probe, withFacts } from './findings.js';
 
@@ -87,7 +87,9 @@ function* testEpisode(
     missedIn(missed, found, { episodes: [reportOf(tested, { isDeciding: true, isLasting })] });
   const once = { episode, forced: pilot };
   const down =
-    isOver(pilot) && isExpected(episode) ? yield* staysDown(pilot, calm, lasts, inquiry) : undefined;
+    isOver(pilot) && isExpected(episode)
+      ? yield* staysDown(pilot, { lasts, length: lengthOf(calm) }, inquiry)
+      : undefined;
   const lasting = down && (yield* confirmedMiss(down, inquiry));
   if (lasting) return ending(lasting, once, isComplete(pilot));
   if (!isComplete(pilot) || isIdle(pilot.evaluator.runs[0]!.faults.at(-1)!))

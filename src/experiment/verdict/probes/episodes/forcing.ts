@@ -102,14 +102,13 @@ export const hasRecovered = ({ evaluator }: Trial): boolean => evaluator.runs[0]
 /** The period after a forced run, if the system does not improve, and that period seems to miss a bound. */
 export function* staysDown(
   pilot: Trial,
-  calm: Trial,
-  lasts: Duration,
+  { lasts, length }: Required<Pick<Forcing, 'lasts' | 'length'>>,
   { models }: Inquiry,
 ): Procedure<Trial | undefined> {
   if (!isComplete(pilot)) return isSuspected(pilot) ? pilot : undefined;
   if (!isSuspected(pilot) || aftermathIn(pilot, lasts).outcome !== 'collapses') return undefined;
   const { scenario } = pilot;
-  const times = { warmUp: scenario.duration, duration: scenario.duration + lengthOf(calm) };
+  const times = { warmUp: scenario.duration, duration: scenario.duration + length };
   const next = checking(
     withTimes(scenario, times, { isChosen: undefined }),
     scenario.expect.filter(isStatistical),
