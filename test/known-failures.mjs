@@ -43,11 +43,6 @@ export const KNOWN_FAILURES = [
   { id: 'corpus/verdicts/rising-percentile.yaml', right: 'PASS', today: 'INCONCLUSIVE' },
   { id: 'corpus/verdicts/rising-percentile-fixed-runs.yaml', right: 'PASS', today: 'INCONCLUSIVE' },
 
-  // The failure lies beyond the ceiling of work, or needs a random event that no run meets.
-  { id: 'corpus/verdicts/hot-key-expires-at-high-load.yaml', right: 'FAIL', today: 'PASS' },
-  { id: 'corpus/verdicts/one-slow-request-in-two-million.yaml', right: 'FAIL', today: 'PASS' },
-  { id: 'corpus/verdicts/breaker-opens-by-chance.yaml', right: 'FAIL', today: 'PASS' },
-
   { id: 'gc/B6', right: 'rare long young pauses in a G1 heap that is almost full', today: 'longestMs' },
 
   { id: 'generator-cause/2', right: 'the pause of part3', today: /^fail, by no fault;/ },

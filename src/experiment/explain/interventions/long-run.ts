@@ -6,7 +6,8 @@
 import { isIdle } from '../../../analysis/run-record.js';
 import type { PlannedScenario } from '../../run/run-plan.js';
 import { withPlan } from '../../run/run-plan.js';
-import { isWeighted, overLongRun, weightOf } from '../../verdict/probes/episodes/long-run.js';
+import { EPISODES } from '../../verdict/constants.js';
+import { isWeighted, overLongRun, strainOf, weightOf } from '../../verdict/probes/episodes/long-run.js';
 import { episodesIn, isExpected, seenIn } from '../../verdict/probes/episodes/rates.js';
 import { outcomeOf } from '../../verdict/reasons.js';
 import type { Trial } from '../../verdict/trials.js';
@@ -41,6 +42,7 @@ export function longRunObservation(calm: Trial, forced: Trial): Observation {
   const tested = { episode, forced };
   const expectations = forced.scenario.expect.map((bound, i) => {
     if (!isWeighted(bound)) return (isExpected(episode) ? during : usual).expectations[i]!;
+    if (strainOf(bound, calm, tested) < EPISODES.strainMin) return usual.expectations[i]!;
     const result = overLongRun(bound, calm, [tested], episode.name);
     return {
       ...result,

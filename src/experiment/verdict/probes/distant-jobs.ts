@@ -1,15 +1,19 @@
 /**
  * Tests the scheduled work that no continuation can reach, such as the nightly job or batch of a busy system, by shortening its period.
  *
- * A test measures the first start, and ends before the second. Whole-run statistics cannot fail there, because the work has too
- * large a share of that time.
+ * A test measures the first start, and ends before the second. The work has too large a share of that time, so a whole-run
+ * statistic that misses its bound gets its long-run value.
  */
 
 import type { Stock } from '../../../analysis/record/stocks.js';
 import type { FollowUp } from '../../../analysis/results/follow-up.js';
+import type { Reason } from '../../../analysis/results/reason.js';
 import { roundUp } from '../../../analysis/stats/round-up.js';
+import { greatest } from '../../../kernel/collect.js';
+import { listed } from '../../../kernel/text.js';
 import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
 import { isStatistical } from '../../../scenario/expectations/bounded.js';
+import type { Expectation } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { continuing } from '../../run/earlier-runs.js';
 import { schedulesAfter, slowestWorkOf } from '../../run/milestones.js';
@@ -30,14 +34,20 @@ import {
   isSuspected,
   type Procedure,
   precautionReach,
+  suspicionsOf,
   type Trial,
   trialOf,
 } from '../trials.js';
-import { type Findings, missedIn, type Probe } from './findings.js';
+import { calmRuns } from './episodes/forcing.js';
+import { overLongRun } from './episodes/long-run.js';
+import { type Rated, unreachedReason } from './episodes/rates.js';
+import { type Findings, firmReasonsOf, missedIn, type Probe, withFacts } from './findings.js';
 import { laterPeriod } from './later-periods.js';
 
 interface Job {
   readonly name: string;
+  readonly group: string;
+  readonly operation: string;
   readonly path: string;
   readonly period: Duration;
 }
@@ -50,7 +60,7 @@ export const distantJobs: Probe = {
   run: testDistantJobs,
 };
 
-/** Finds nothing if the budget ends before a test has decided. */
+/** If the budget ends before a test has decided, only a missed bound leaves the verdict open. */
 function* testDistantJobs(found: Findings, inquiry: Inquiry): Procedure<Findings> {
   const { measured, followUp, results } = found;
   const { scenario, evaluator } = measured;
@@ -68,6 +78,7 @@ function* testDistantJobs(found: Findings, inquiry: Inquiry): Procedure<Findings
   const shortest = Math.min(...jobs.map(({ period }) => period));
   const first = Math.min(shortest, roundUp(scenario.duration));
   const most = Math.min(shortest, Math.max(reach / 2, meetsFault(first, scenario) ? GROWTH * first : 0));
+  let isHarmful = false;
   for (const period of periodsUpTo(most, first).filter((each) => !meetsFault(each, scenario))) {
     const later = laterPeriod(withShortened(scenario, { paths, period }), 2 * period - lead);
     const variant = withTimes(later, { warmUp: Math.min(later.warmUp, period - lead) });
@@ -85,6 +96,9 @@ function* testDistantJobs(found: Findings, inquiry: Inquiry): Procedure<Findings
       const firm = yield* trialOf(continuing(trial, checking(variant, expect)), models, [seed]);
       const missed = yield* confirmedMiss(firm, inquiry);
       if (missed) return missedIn(missed, test, { heldUntil_s: reached_s });
+      isHarmful = suspectedBounds(trial).length > 0;
+      if (isHarmful && hasEnded && isOver(trial, period) && unchecked.length === 0)
+        return yield* weighed(trial, jobs, test, reached_s, inquiry);
     } else if (hasEnded && isOver(trial, period)) {
       const expect = variant.expect.filter(({ text }) => unchecked.includes(text));
       if (expect.length === 0) return test;
@@ -95,13 +109,57 @@ function* testDistantJobs(found: Findings, inquiry: Inquiry): Procedure<Findings
       return { ...test, results: [...sample.evaluator.expectations(), ...results] };
     }
   }
-  return found;
+  if (!isHarmful) return found;
+  const reason = unreachedReason(episodeOf(jobs), scenario);
+  return { ...found, end: { shown: measured, reasons: [reason, ...firmReasonsOf(found, inquiry)] } };
+}
+
+const suspectedBounds = (trial: Trial): Expectation[] =>
+  suspicionsOf(trial).reasons.flatMap((reason) =>
+    trial.scenario.expect.filter(
+      (each) => isOfWholeRun(each) && reason.kind === 'expectation' && reason.expectation.text === each.text,
+    ),
+  );
+
+/** The test starts all jobs together, so its harm may be that of any of them. */
+function episodeOf(jobs: readonly Job[]): Rated {
+  const rates = jobs.map(({ period }) => 1 / period);
+  const { group, operation } = greatest(jobs, ({ period }) => -period)!;
+  const rate = { value: Math.max(...rates), low: Math.min(...rates), high: Math.max(...rates) };
+  return { group, name: operation, rate, lasts: 0, seen: 0 };
+}
+
+/** Decides the bounds on the whole run that a test has missed, by the share of the time that the work takes. */
+function* weighed(
+  test: Trial,
+  jobs: readonly Job[],
+  found: Findings,
+  heldUntil_s: number,
+  inquiry: Inquiry,
+): Procedure<Findings> {
+  const calm = yield* calmRuns(found, SEEDS.min, inquiry);
+  const forced = yield* trialOf(
+    test.scenario,
+    inquiry.models,
+    seedsOf(test.evaluator.runs[0]!.seed, SEEDS.min),
+  );
+  const tested = { episode: episodeOf(jobs), forced, isCertain: true } as const;
+  const cause = `the ${listed(jobs.map(({ name }) => name))}`;
+  const results = suspectedBounds(test).map((bound) => overLongRun(bound, calm, [tested], cause));
+  const open = results.filter(({ verdict }) => verdict !== 'pass');
+  const reasons = open.map((expectation): Reason => ({ kind: 'expectation', expectation }));
+  const own = { ...found, results: [...(calm === found.measured ? results : open), ...found.results] };
+  if (open.some(({ verdict }) => verdict === 'fail'))
+    return { ...withFacts(own, { heldUntil_s }), end: { shown: forced, reasons } };
+  return open.length === 0 ? own : { ...own, end: { shown: found.measured, reasons } };
 }
 
 /** The scheduled operations and the regular arrivals that have not begun by `end`, with the paths of their periods. */
 const jobsAfter = (end: Instant, scenario: Scenario): Job[] => [
   ...schedulesAfter(end, scenario).map((job) => ({
     name: `${job.operation} of ${job.group}`,
+    group: job.group,
+    operation: `scheduled ${job.operation}`,
     path: pathOf(job, scenario),
     period: job.period,
   })),
@@ -110,7 +168,10 @@ const jobsAfter = (end: Instant, scenario: Scenario): Job[] => [
     const regular = arrivals.kind === 'batches' ? arrivals.of : arrivals;
     if (regular.kind !== 'constant' || from > 0 || endOf(group, scenario) < Infinity) return [];
     const period = Math.round(SECOND / regular.rate);
-    return period >= end ? { name: `arrivals of ${name}`, path: `clients.${name}.arrivals`, period } : [];
+    const path = `clients.${name}.arrivals`;
+    return period >= end
+      ? { name: `arrivals of ${name}`, group: name, operation: 'next arrival', path, period }
+      : [];
   }),
 ];
 

@@ -7,7 +7,6 @@
 import type { Reason } from '../../../analysis/results/reason.js';
 import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { isIdle } from '../../../analysis/run-record.js';
-import { roundUp } from '../../../analysis/stats/round-up.js';
 import { greatest } from '../../../kernel/collect.js';
 import { listed } from '../../../kernel/text.js';
 import { SECOND } from '../../../kernel/time.js';
@@ -28,7 +27,15 @@ import {
 } from '../trials.js';
 import { calmRuns, forcedRun, hasRecovered, isOfLongRun, seedsIn, staysDown } from './episodes/forcing.js';
 import { isWeighted, overLongRun, resultIn, strainOf, type Tested } from './episodes/long-run.js';
-import { episodesIn, isExpected, lengthOf, type Rated, rareIn, seenIn } from './episodes/rates.js';
+import {
+  episodesIn,
+  isExpected,
+  lengthOf,
+  type Rated,
+  rareIn,
+  seenIn,
+  unreachedReason,
+} from './episodes/rates.js';
 import { reportOf } from './episodes/report.js';
 import { type Findings, firmReasonsOf, missedIn, type Probe, withFacts } from './findings.js';
 
@@ -169,7 +176,9 @@ function* weighed(
   if (failed.length > 0) return { ...own, end: { shown: worst!.forced, reasons: failed.map(asReason) } };
   const open = [
     ...kept.filter(({ verdict }) => verdict !== 'pass').map(asReason),
-    ...first.flatMap((each) => unreached(each, calm)),
+    ...first.flatMap(({ episode, isCutShort }) =>
+      isCutShort && isExpected(episode) ? unreachedReason(episode, calm.scenario) : [],
+    ),
   ];
   const isNew = (reason: Reason) =>
     reason.kind !== 'expectation' || kept.every(({ text }) => text !== reason.expectation.text);
@@ -186,11 +195,3 @@ const isOpen = (results: readonly ExpectationResult[], all: readonly Tested[]): 
   (results.every(({ verdict }) => verdict !== 'fail') && results.some(({ verdict }) => verdict !== 'pass'));
 
 const asReason = (expectation: ExpectationResult): Reason => ({ kind: 'expectation', expectation });
-
-function unreached({ episode, isCutShort }: Outcome, { scenario }: Trial): Reason[] {
-  if (!isCutShort || !isExpected(episode)) return [];
-  const { group, name, rate } = episode;
-  const every_s = 1 / rate.value / SECOND;
-  const durationNeeded_s = roundUp(Math.ceil(scenario.warmUp / SECOND + EPISODES.common * every_s));
-  return [{ kind: 'rare episode', group, name, every_s, durationNeeded_s }];
-}

@@ -24,6 +24,8 @@ export interface Tested {
   readonly episode: Rated;
   /** Runs that have it once more than the calm runs of the same seeds. */
   readonly forced: Trial;
+  /** Set if the runs do not count the episode, but each forced run has it once, and no calm run. */
+  readonly isCertain?: true;
 }
 
 /** Whether rare harm counts for a bound by its share of the time. Any other expectation must hold during an episode. */
@@ -45,14 +47,17 @@ function excesses(calm: Trial, forced: Trial, usual: readonly number[], during: 
   });
 }
 
-const densitiesIn = (trial: Trial, episode: Rated): number[] =>
-  trial.evaluator.runs.map((run) => seenIn(run, episode) / lengthOf(trial));
+const densitiesIn = (trial: Trial, { episode, forced, isCertain }: Tested): number[] =>
+  trial.evaluator.runs.map(
+    (run) => (isCertain ? Number(trial === forced) : seenIn(run, episode)) / lengthOf(trial),
+  );
 
 /** What one occurrence adds to the integral of the bound's level over time. It is `NaN` if a run has no level. */
-function harmOf(bound: Expectation, calm: Trial, { episode, forced }: Tested): Estimate {
+function harmOf(bound: Expectation, calm: Trial, tested: Tested): Estimate {
+  const { forced } = tested;
   const [usual, during] = [calm, forced].map((trial) => trial.evaluator.levels(own(trial, bound)!));
   const losses = excesses(calm, forced, usual!, during!);
-  const counts = excesses(calm, forced, densitiesIn(calm, episode), densitiesIn(forced, episode));
+  const counts = excesses(calm, forced, densitiesIn(calm, tested), densitiesIn(forced, tested));
   const value = mean(losses) / Math.max(mean(counts), EPISODES.forcedMin);
   const errors = losses.map(
     (loss, i) => (loss - value * counts[i]!) / Math.max(mean(counts), EPISODES.forcedMin),
@@ -81,7 +86,7 @@ export function strainOf(bound: Expectation, calm: Trial, tested: Tested): numbe
 /** The level in the long run, if the calm runs give the error of their own level. */
 function levelOf(bound: Expectation, calm: Trial, all: readonly Tested[], base?: Estimate): Estimate {
   const harms = all.map((each) => harmOf(bound, calm, each));
-  const densities = all.map(({ episode }) => densitiesIn(calm, episode));
+  const densities = all.map((each) => densitiesIn(calm, each));
   const without = calm.evaluator
     .levels(own(calm, bound)!)
     .map(
@@ -109,9 +114,10 @@ function levelOf(bound: Expectation, calm: Trial, all: readonly Tested[], base?:
 }
 
 /** The share of the long run that is like the forced runs of an episode, and not like the calm ones. */
-export function weightOf(calm: Trial, { episode, forced }: Tested): number {
-  const usual = mean(densitiesIn(calm, episode));
-  const added = Math.max(mean(densitiesIn(forced, episode)) - usual, EPISODES.forcedMin / lengthOf(forced));
+export function weightOf(calm: Trial, tested: Tested): number {
+  const { episode, forced } = tested;
+  const usual = mean(densitiesIn(calm, tested));
+  const added = Math.max(mean(densitiesIn(forced, tested)) - usual, EPISODES.forcedMin / lengthOf(forced));
   return (episode.rate.value - usual) / added;
 }
 

@@ -3,8 +3,11 @@
 import { EPISODE_COUNTS, type ImpliedEpisode } from '../../../../analysis/record/implied-episodes.js';
 import { PROJECTION_HORIZON } from '../../../../analysis/record/stocks.js';
 import { merged } from '../../../../analysis/record/track.js';
+import type { Reason } from '../../../../analysis/results/reason.js';
+import { roundUp } from '../../../../analysis/stats/round-up.js';
 import { type Estimate, tripRate } from '../../../../analysis/stats/trip-rate.js';
-import type { Duration } from '../../../../kernel/time.js';
+import { type Duration, SECOND } from '../../../../kernel/time.js';
+import type { Scenario } from '../../../../scenario/scenario.js';
 import { EPISODES } from '../../constants.js';
 import type { KeptRun } from '../../evaluator.js';
 import type { Trial } from '../../trials.js';
@@ -51,3 +54,10 @@ export const rareIn = (calm: Trial): Rated[] =>
   });
 
 export const isExpected = ({ rate }: Pick<Rated, 'rate'>): boolean => rate.value * PROJECTION_HORIZON >= 1;
+
+/** Names the duration with which the runs would sample the episode. */
+export function unreachedReason({ group, name, rate }: Rated, { warmUp }: Scenario): Reason {
+  const every_s = 1 / rate.value / SECOND;
+  const durationNeeded_s = roundUp(Math.ceil(warmUp / SECOND + EPISODES.common * every_s));
+  return { kind: 'rare episode', group, name, every_s, durationNeeded_s };
+}
