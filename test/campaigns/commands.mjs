@@ -20,6 +20,7 @@ export const CAMPAIGNS = {
   coverage: [BUILD, 'node test/campaigns/coverage/intervals.mjs'],
   'coverage-stopping': [BUILD, `${FULL} test/campaigns/coverage`],
   'design-events': [BUILD, 'node test/campaigns/metamorphic/design-events.mjs'],
+  episodes: [BUILD, `${FULL} test/campaigns/episodes`],
   errata: [BUILD, 'node test/zoo/errata.mjs'],
   established: [BUILD, `${FULL} test/campaigns/metamorphic/established`],
   facts: [BUILD, `${FULL} test/campaigns/facts`],

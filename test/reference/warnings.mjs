@@ -17,6 +17,8 @@ const ACTIONS = {
   exempt: 'Add an expectation for that key class if its delay matters.',
   drift: CAPACITY,
   'too short': LONGER,
+  'rare episode': LONGER,
+  'near collapse': 'Lower the load, or limit the retries.',
   leak: LONGER,
   'crash loop': LONGER,
   resizing: LONGER,

@@ -21,6 +21,8 @@ export interface ImpliedEpisode extends Readonly<EpisodeCounts> {
   readonly name: string;
   /** The number of breakers, servers or nodes that can have it. */
   readonly units: number;
+  /** The longest length that the mechanism has stated for an occurrence, or 0. */
+  readonly longest: Duration;
   readonly threshold?: Threshold | undefined;
   readonly timer?: Duration | undefined;
 }

@@ -54,7 +54,7 @@ export function withSplitting(summary: RunSummary, scenario: PlannedScenario, mo
 
 type System = Omit<Design, 'rate'>;
 
-function processOf(design: System, { start, sampled, horizon, loadAt }: SplittingPlan) {
+export function processOf(design: System, { start, sampled, horizon, loadAt }: SplittingPlan) {
   const faults = design.scenario.faults.flatMap((each) =>
     each.duration === undefined ? { ...each, at: 0 } : [],
   );

@@ -17,7 +17,7 @@ import type { World } from '../world/world.js';
 import type { gcMeasures } from './gc-settings.js';
 import type { GroupHeaps } from './group-heaps.js';
 import { type Collection, type GcWork, Heap, type HeapSpec, isExhausted } from './heap.js';
-import { heapAt, type LongestPause, residentIn } from './heap-cycle.js';
+import { heapAt, type LongestPause, lengthOf, residentIn } from './heap-cycle.js';
 
 /** The share of the CPU is recorded once for this much CPU time, so that its mean is weighted by CPU time. */
 const CPU_PER_SAMPLE: Duration = 10 * MILLISECOND;
@@ -167,7 +167,7 @@ class Gc implements NodeGc {
     const collection = this.forced?.collection ?? this.heap!.collect(live);
     if (this.forced) this.heap = this.forced.after.copy(this.spec);
     this.forced = undefined;
-    if (this.heaps.isLongest(collection)) this.episode!.occurred();
+    if (this.heaps.isLongest(collection)) this.episode!.occurred(lengthOf(collection, this.heaps.limits.cpu));
     this.runPhase(collection, 0);
   }
 

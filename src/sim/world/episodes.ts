@@ -80,6 +80,7 @@ class EpisodeRecorder extends Track<EpisodeCounts> implements Episode {
       units: specs.length,
       threshold,
       timer,
+      longest: this.lasting.reduce((most, { from, to }) => Math.max(most, to - from), 0),
       seen: counts.seen + sumOf(this.lasting, shareIn),
       expected: counts.expected + (period.to - period.from) * sumOf(specs, (each) => each.rate?.() ?? 0),
     };

@@ -1,7 +1,11 @@
 /** Compares multilevel splitting with exact first-passage times, and with an independent simulation of a collapse. */
+
 import { expect, test } from 'vitest';
+import { mean, meanInterval } from '../../../src/analysis/stats/interval.js';
 import { processOf } from '../../../src/experiment/collapse/excursions.js';
-import { meanTimeOf, type Process } from '../../../src/experiment/collapse/splitting.js';
+import { ladderOf, type Process, rateOf } from '../../../src/experiment/collapse/splitting.js';
+import { runProcedureHere } from '../../../src/experiment/run-one.js';
+import { meanTimeOf } from '../../../src/experiment/verdict/mean-time.js';
 import { createStreams } from '../../../src/kernel/random.js';
 import { SECOND } from '../../../src/kernel/time.js';
 import { effort } from '../../support/effort.js';
@@ -26,14 +30,14 @@ function chain(lambda: number, mu: number, size: number): Process<number> {
     return (n: number) => (draw() < lambda / (lambda + mu) ? n + 1 : Math.max(0, n - 1));
   };
   return {
-    async sample(seed) {
+    sample(seed) {
       const move = moves(seed);
       const all = [0];
       while (all.length < 1200) all.push(move(all.at(-1)!));
       const levels = all.slice(200);
       return { levels, time: levels.length / (lambda + mu), stateAt: (i) => levels[i]! };
     },
-    async follow(from, seed, floor, ceiling) {
+    follow(from, seed, floor, ceiling) {
       const move = moves(seed);
       let n = from;
       let highest = from;
@@ -41,47 +45,62 @@ function chain(lambda: number, mu: number, size: number): Process<number> {
         n = move(n);
         highest = Math.max(highest, n);
       }
-      return { isEvent: n >= size, highest, ...(n >= ceiling && n < size && { state: n }) };
+      return {
+        isEvent: n >= size,
+        highest,
+        stateAt: (level) => (highest >= level && level < size ? level : undefined),
+      };
     },
   };
 }
 
-const running = () => false;
-
-test('the intervals cover the exact first-passage time of a Markov chain, and the estimates are unbiased', async () => {
-  const exact = firstPassage(6, 10, 25);
-  const found = [];
-  for (let seed = 0; seed < 20; seed++)
-    found.push((await meanTimeOf(chain(6, 10, 25), `${seed}`, running))!.time!);
-  expect(found.filter(({ low, high }) => low < exact && exact < high).length).toBeGreaterThanOrEqual(16);
-  expect(found.reduce((sum, { mean }) => sum + exact / mean, 0) / found.length).toBeCloseTo(1, 0.7);
-});
-
-test('there is no estimate if the levels make no progress', async () => {
-  expect(await meanTimeOf(chain(1, 10, 500), '1', running)).toEqual({ levels: expect.any(Number) });
-});
-
-function designAt(rate: number, settings: Settings = {}) {
-  const scenario = scenarioOf(RARE_COLLAPSE, { 'clients.c.arrivals': `poisson(${rate}/s)`, ...settings });
-  return processOf({ scenario, models, rate }, Math.ceil((2000 / rate) * SECOND), async () => {});
+/** The mean time and its interval, from 12 replications. */
+function timeOf<S>(process: Process<S>, seed: string) {
+  const ladder = ladderOf(process, seed, () => true)!;
+  const rates = Array.from({ length: 12 }, (_, i) => rateOf(process, ladder, `${seed}/${i}`));
+  const { low, high } = meanInterval(rates)!;
+  return { mean: 1 / mean(rates), low: 1 / high, high: 1 / Math.max(0, low) };
 }
+
+test('the intervals cover the exact first-passage time of a Markov chain, and the estimates are unbiased', () => {
+  const exact = firstPassage(6, 10, 25);
+  const found = Array.from({ length: 20 }, (_, seed) => timeOf(chain(6, 10, 25), `${seed}`));
+  expect(found.filter(({ low, high }) => low < exact && exact < high).length).toBeGreaterThanOrEqual(16);
+  expect(mean(found.map((each) => exact / each.mean))).toBeCloseTo(1, 0.7);
+});
+
+test('there is no estimate if the levels make no progress', () => {
+  expect(ladderOf(chain(1, 10, 500), '1', () => true)).toBeUndefined();
+});
+
+const designAt = (rate: number, settings: Settings = {}) =>
+  scenarioOf(RARE_COLLAPSE, { 'clients.c.arrivals': `poisson(${rate}/s)`, ...settings });
 
 test.runIf(effort(false, true))(
   'replayed prefixes give the exact first-passage time of a simulated M/M/1 queue',
-  async () => {
-    const { process } = designAt(4, { 'clients.c.attempts': '1', 'clients.c.timeout': 'unlimited' });
+  () => {
+    const scenario = designAt(4, { 'clients.c.attempts': '1', 'clients.c.timeout': 'unlimited' });
+    const plan = {
+      start: 10 * SECOND,
+      sampled: 50 * SECOND,
+      horizon: 150 * SECOND,
+      rateMin: 0,
+      work: Infinity,
+    };
+    const { process } = processOf({ scenario, models }, plan);
     // A request is in two resources of the service while it is served, so 8 jobs are the level 9.
     const upTo9: typeof process = {
       ...process,
-      async follow(from, seed, floor, ceiling) {
-        const ended = await process.follow(from, seed, floor, Math.min(9, ceiling));
-        return ended.highest >= 9 ? { isEvent: true, highest: 9 } : ended;
+      follow(from, seed, floor, ceiling) {
+        const ended = process.follow(from, seed, floor, Math.min(9, ceiling));
+        const stateAt = (level: number) => (level < 9 ? ended.stateAt(level) : undefined);
+        return { ...ended, stateAt, isEvent: ended.highest >= 9 && ceiling >= 9 };
       },
     };
-    const { time } = (await meanTimeOf(upTo9, '1', running))!;
-    const exact = firstPassage(4, 10, 8);
-    expect([time!.low < exact, exact < time!.high]).toEqual([true, true]);
-    expect(Math.abs(Math.log2(time!.mean / exact))).toBeLessThan(1 / 2);
+    const time = timeOf(upTo9, '1');
+    const exact = firstPassage(4, 10, 8) * SECOND;
+    expect([time.low < exact, exact < time.high]).toEqual([true, true]);
+    expect(Math.abs(Math.log2(time.mean / exact))).toBeLessThan(1 / 2);
   },
 );
 
@@ -97,13 +116,14 @@ test.each(
   ),
 )(
   'at %i a second, the time to a collapse is within a factor of 2 of an independent simulation',
-  async (rate, reference) => {
-    const { process, events } = designAt(rate);
-    const { mean, low, high } = (await meanTimeOf(process, '1', running))!.time!;
+  (rate, reference) => {
+    const procedure = meanTimeOf(designAt(rate), { rate, response: 3 * SECOND }, '1', { work: Infinity });
+    const { time, events } = runProcedureHere(procedure, models);
+    const [mean, low, high] = [time!.mean, time!.low, time!.high].map((each) => each / SECOND);
     expect(Math.abs(Math.log2(mean / reference))).toBeLessThan(1);
     // Plain runs need (1.96 / e)² collapses for the relative error e, and each operation takes at least three events.
     const error = (1 / low - 1 / high) / 2 / (1 / mean);
-    const share = events() / ((1.96 / error) ** 2 * reference * rate * 3);
+    const share = events / ((1.96 / error) ** 2 * reference * rate * 3);
     globalThis.process.stdout.write(
       `${rate}/s: ${mean / HOUR_S} h (${low / HOUR_S} to ${high / HOUR_S}), ${share} of the events of plain runs\n`,
     );

@@ -1,8 +1,10 @@
 /** Short runs do not pass because a heap is still filling, or because they have missed a rare pause, kill or leak. */
+
 import { describe, expect, test } from 'vitest';
 import { circumstances } from '../../../src/experiment/explain/detail/circumstances.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { createEvaluator } from '../../../src/experiment/verdict/evaluator.js';
+import { decided } from '../../support/decided.js';
 import { evaluated } from '../../support/evaluated.js';
 import { S } from '../../support/scenario.js';
 import { models, type Settings } from '../../support/small-scenario.js';
@@ -86,15 +88,12 @@ describe('a heap that exists when the run begins', () => {
 });
 
 describe('a full collection that the runs lack', () => {
-  const bounded = (bound: string, duration = '10s') =>
-    afterRuns(duration === '10s' ? 40 : 3, HEAP, { duration, expect: `[ "${bound}" ]` });
+  const bounded = (bound: string) => decided(evaluated(HEAP, { expect: `[ "${bound}" ]` }).scenario, 40);
 
-  test('makes a bound that it could break inconclusive, and the stated duration decides it', () => {
-    const { verdict, reason } = bounded('max(users) < 1s');
-    expect(verdict).toBe('inconclusive');
-    const needed = reason?.kind === 'rare pause' ? reason.durationNeeded_s : 0;
-    expect(needed).toBeGreaterThan(218);
-    expect(bounded('max(users) < 1s', `${needed}s`).verdict).toBe('fail');
+  test('fails a bound that it breaks', () => {
+    const { verdict, followUp } = decided(evaluated(HEAP, { expect: '[ "max(users) < 1s" ]' }).scenario, 3);
+    const episode = { name: 'longest garbage collection', every_s: expect.closeTo(218, -2) };
+    expect([verdict, followUp.episodes]).toMatchObject(['fail', [episode]]);
   });
 
   test.each(['max(users) < 5s', 'p50(users) < 100ms'])('does not affect %s', (bound) => {

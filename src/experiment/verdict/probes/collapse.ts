@@ -49,10 +49,11 @@ function* testCollapse(found: Findings, inquiry: Inquiry): Procedure<Findings> {
     (COLLAPSE.followed.operations * SECOND) / rate,
   );
   const length = Math.min(lengthOf(calm), roundUp(Math.ceil(brief)));
+  const quietAfter = () => lasts;
   const action = { kind: 'pause', nodes: { kind: 'group', group } } as const;
   const forced = yield* forcedRun(
     calm,
-    { action, duration: lasts, lasts, length, isOver: () => true },
+    { action, duration: lasts, lasts, length, isOver: () => true, quietAfter },
     inquiry,
   );
   const down = yield* staysDown(

@@ -11,8 +11,9 @@ import { greatest } from '../../../kernel/collect.js';
 import { listed } from '../../../kernel/text.js';
 import { SECOND } from '../../../kernel/time.js';
 import { continuing } from '../../run/earlier-runs.js';
+import { slowestWorkOf } from '../../run/milestones.js';
 import { seedsOf } from '../../run/simulate.js';
-import { EPISODES, SEEDS } from '../constants.js';
+import { EPISODES, GROWTH, SEEDS } from '../constants.js';
 import {
   checking,
   confirmedMiss,
@@ -88,14 +89,17 @@ function* testEpisode(
   const { models, isScreening } = inquiry;
   const isOver = ({ evaluator: { runs } }: Trial) =>
     runs[0]!.faults.some(isIdle) || seenIn(runs[0]!, episode) >= EPISODES.whole;
+  // An episode may start slow work, of which the file states only the typical time.
+  const quietAfter = ({ scenario, evaluator: { runs } }: Trial) =>
+    (countsIn(runs[0]!, episode)?.longest ?? 0) + GROWTH * slowestWorkOf(scenario);
   const action = { kind: 'force', nodes: { kind: 'group', group }, episode: name } as const;
-  const pilot = yield* forcedRun(calm, { action, duration: undefined, lasts, isOver }, inquiry);
+  const pilot = yield* forcedRun(calm, { action, duration: undefined, lasts, isOver, quietAfter }, inquiry);
   const ending = (missed: Trial, tested: Tested, isLasting = false) =>
     missedIn(missed, found, { episodes: [reportOf(tested, { isDeciding: true, isLasting })] });
   const once = { episode, forced: pilot };
   const down =
     isOver(pilot) && isExpected(episode)
-      ? yield* staysDown(pilot, { lasts, length: lengthOf(calm) }, inquiry)
+      ? yield* staysDown(pilot, { quietAfter, length: lengthOf(calm) }, inquiry)
       : undefined;
   const lasting = down && (yield* confirmedMiss(down, inquiry));
   if (lasting) return ending(lasting, once, isComplete(pilot));

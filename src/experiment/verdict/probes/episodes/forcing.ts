@@ -55,11 +55,13 @@ export interface Forcing extends Pick<Fault, 'action' | 'duration'> {
   readonly length?: Duration;
   /** Whether the mechanism has had the whole episode in a run. */
   isOver(trial: Trial): boolean;
+  /** The time after which nothing but a feedback loop can keep the system of a run down. */
+  quietAfter(trial: Trial): Duration;
 }
 
 /** One seed, in the period of the calm runs and as far beyond it as the recovery takes and the budget allows. */
 export function* forcedRun(calm: Trial, forcing: Forcing, { models, workLeft }: Inquiry): Procedure<Pilot> {
-  const { action, duration, lasts, isOver, length = lengthOf(calm) } = forcing;
+  const { action, duration, lasts, isOver, quietAfter, length = lengthOf(calm) } = forcing;
   const { scenario } = calm;
   // The peak of a day is in the middle of its period.
   const lead = length / (longestCycle(scenario) > 0 ? 2 : GROWTH);
@@ -82,7 +84,9 @@ export function* forcedRun(calm: Trial, forcing: Forcing, { models, workLeft }: 
   const first = until(Math.min(reach, scenario.warmUp + length + roundUp(Math.ceil(lasts))));
   const goal = (pilot: Pilot) => {
     if (!isOver(pilot)) return Infinity;
-    return [pilot.earlier, pilot].every((each) => each && isOverloaded(each, lasts)) ? 0 : recovered(pilot);
+    return [pilot.earlier, pilot].every((each) => each && isOverloaded(each, quietAfter(each)))
+      ? 0
+      : recovered(pilot);
   };
   return yield* runPilot(first, models, goal, until, reach);
 }
@@ -102,11 +106,11 @@ export const hasRecovered = ({ evaluator }: Trial): boolean => evaluator.runs[0]
 /** The period after a forced run, if the system does not improve, and that period seems to miss a bound. */
 export function* staysDown(
   pilot: Trial,
-  { lasts, length }: Required<Pick<Forcing, 'lasts' | 'length'>>,
+  { quietAfter, length }: Required<Pick<Forcing, 'quietAfter' | 'length'>>,
   { models }: Inquiry,
 ): Procedure<Trial | undefined> {
   if (!isComplete(pilot)) return isSuspected(pilot) ? pilot : undefined;
-  if (!isSuspected(pilot) || aftermathIn(pilot, lasts).outcome !== 'collapses') return undefined;
+  if (!isSuspected(pilot) || aftermathIn(pilot, quietAfter(pilot)).outcome !== 'collapses') return undefined;
   const { scenario } = pilot;
   const times = { warmUp: scenario.duration, duration: scenario.duration + length };
   const next = checking(

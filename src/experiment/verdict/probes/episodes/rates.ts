@@ -25,8 +25,10 @@ export interface Rated extends Named {
 
 export const lengthOf = ({ scenario }: Trial): Duration => scenario.duration - scenario.warmUp;
 
-export const seenIn = ({ implied = [] }: KeptRun, { group, name }: Named): number =>
-  implied.find((each) => each.group === group && each.name === name)?.seen ?? 0;
+export const countsIn = ({ implied = [] }: KeptRun, { group, name }: Named): ImpliedEpisode | undefined =>
+  implied.find((each) => each.group === group && each.name === name);
+
+export const seenIn = (run: KeptRun, episode: Named): number => countsIn(run, episode)?.seen ?? 0;
 
 /** The most frequent episode comes first. */
 export function episodesIn(calm: Trial): Rated[] {

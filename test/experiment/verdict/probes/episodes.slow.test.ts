@@ -1,0 +1,153 @@
+/** An episode that the runs miss decides the verdict by its rate and its harm. */
+import { describe, expect, test } from 'vitest';
+import { runOne } from '../../../../src/experiment/run-one.js';
+import { decided } from '../../../support/decided.js';
+import { parsed } from '../../../support/evaluated.js';
+import { models, type Settings } from '../../../support/small-scenario.js';
+
+function scenarioOf(text: string, settings: Settings) {
+  const read = parsed(`duration: 12s\nwarmUp: 2s\n${text}`, settings);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  return read.scenario;
+}
+
+const verdictOf = (text: string, bound: string, settings: Settings = {}) =>
+  decided(scenarioOf(text, { expect: `[ "${bound}" ]`, ...settings }), 3);
+
+/** Four failures in a row come every 840 s, and cost 60 s. */
+const BREAKER = `
+nodes:
+  ads: { model: service, params: { operations: [ wait 1ms, fail 5% ] } }
+clients:
+  users: { target: ads, arrivals: poisson(200/s), breaker: "failures(4, open=60s)" }`;
+
+const CACHE = `
+nodes:
+  cache: { model: caching/cache, params: { upstream: origin, ttl: 3h, stampede: single-flight } }
+  origin: { model: service, params: { operations: [ wait 800ms ] } }
+clients:
+  users: { target: cache, arrivals: poisson(200/s), operations: { read: 100% }, keys: "zipf(3, 1)" }`;
+
+const BRANCH = `
+nodes:
+  api: { model: service, params: { cores: 1, operations: [ compute 1ms, by chance: { 0.0005%: [ compute 3s ] } ] } }
+clients:
+  users: { target: api, arrivals: poisson(200/s) }`;
+
+const OPERATION = `
+nodes:
+  api: { model: service, params: { cores: 1, operations: { get: [ compute 1ms ], export: [ compute 3s ] } } }
+clients:
+  users: { target: api, arrivals: poisson(200/s), operations: { get: 99.9995%, export: 0.0005% } }`;
+
+const BALANCER = `
+nodes:
+  lb: { model: traffic/load-balancer, params: { upstream: api, maxFails: 4, failTimeout: 10s, maxEjected: 50% } }
+  api: { model: service, count: 2, params: { cores: 1, operations: [ compute 6ms, fail 3% ] } }
+clients:
+  users: { target: lb, arrivals: poisson(200/s) }`;
+
+const EJECTION = `
+nodes:
+  api: { model: service, count: 5, params: { cores: 1, operations: [ compute 22ms, fail 3% ] } }
+clients:
+  users: { target: api, arrivals: constant(200/s), balance: round-robin, eject: "share(15%, every=2s, base=10s, max=20%)" }`;
+
+const WINDOWED = 'p90(users) < 200ms in every 5s';
+const MISSES: readonly [name: string, text: string, bound: string][] = [
+  ['open breaker to ads', BREAKER, WINDOWED],
+  ['expiry of the hottest entry', CACHE, 'max(users) < 200ms'],
+  ['0.0005% branch', BRANCH, WINDOWED],
+  ['operation export', OPERATION, WINDOWED],
+  ['ejection of a node of api', BALANCER, WINDOWED],
+  ['ejection of a node of api', EJECTION, WINDOWED],
+];
+
+describe.each(MISSES)('the %s', (name, text, bound) => {
+  test('fails a bound that the measured period meets, and its replay fails too', () => {
+    const { verdict, followUp, settings, shown } = verdictOf(text, bound);
+    expect([verdict, followUp.episodes]).toMatchObject(['fail', [{ name, isDeciding: true }]]);
+    expect(verdictOf(text, bound, { continue: 'false' }).verdict).toBe('pass');
+    const own = Object.fromEntries(settings.map(({ path, value }) => [path, value]));
+    const { seed, digest } = shown.evaluator.runs[0]!;
+    const { summary } = runOne(scenarioOf(text, { expect: `[ "${bound}" ]`, ...own }), models, seed);
+    expect([summary.digest, summary.evaluations[0]!.verdict]).toEqual([digest, 'fail']);
+  });
+
+  test('is the same in both engines', () => {
+    const group =
+      /operation|breaker/.test(name) || text === EJECTION ? 'users' : /\n {2}(\w+):/.exec(text)![1];
+    const scenario = scenarioOf(text, { faults: `[ { at: 3s, force: ${group}, episode: "${name}" } ]` });
+    const [auto, general] = (['auto', 'general'] as const).map((engine) => {
+      const { digest, implied, faults } = runOne(scenario, models, '1', { engine }).summary;
+      return { digest, implied, affected: faults[0]!.affected };
+    });
+    expect(auto).toEqual({ ...general, affected: 1 });
+  });
+});
+
+describe('a bound on the whole run', () => {
+  test('applies to the long-run value', () => {
+    const { verdict, expectations, followUp } = verdictOf(BREAKER, 'availability(users) > 93%');
+    expect(verdict).toBe('fail');
+    expect(expectations[0]!.metric).toMatchObject({ isLongRun: true, value: expect.closeTo(0.887, 1) });
+    expect(Math.abs(Math.log2(followUp.episodes![0]!.every_s / 860))).toBeLessThan(0.6);
+  });
+
+  test('passes if that value meets it, and the result names the episode', () => {
+    const { verdict, followUp } = verdictOf(BREAKER, 'availability(users) > 80%');
+    expect([verdict, followUp.episodes]).toMatchObject(['pass', [{ group: 'users', lasts_s: 60 }]]);
+  });
+
+  // A stall of 3 s every 1,000 s delays 0.35 % of the requests.
+  test.each([
+    ['p99(users) < 200ms', 'pass'],
+    ['p99.9(users) < 200ms', 'fail'],
+    ['mean(users) < 6ms', 'fail'],
+    ['mean(users) < 15ms', 'pass'],
+  ])('%s is a %s with a rare stall', (bound, verdict) => {
+    expect(verdictOf(BRANCH, bound, { duration: '62s' }).verdict).toBe(verdict);
+  });
+
+  test('counts an episode after the faults of the file', () => {
+    const faults = '[ { at: 4s, for: 1s, slow: ads, by: 2 } ]';
+    expect(verdictOf(BREAKER, 'availability(users) > 93%', { faults }).verdict).toBe('fail');
+  });
+
+  test('adds an episode to the error budget of faults with rates', () => {
+    const text = `${BREAKER}\nfaults: [ { pause: ads, mtbf: 100d, mttr: 1s } ]`;
+    const verdicts = ['93%', '80%'].map(
+      (bound) => verdictOf(text, `availability(users) > ${bound}`, { duration: '30d' }).verdict,
+    );
+    expect(verdicts).toEqual(['fail', 'pass']);
+  });
+});
+
+test('an episode that is not expected within 30 days fails no window', () => {
+  const breaker = { 'clients.users.breaker': 'failures(8, open=60s)' };
+  expect(verdictOf(BREAKER, WINDOWED, breaker).verdict).toBe('pass');
+});
+
+test.each<Settings>([
+  { 'nodes.cache.params.refreshAhead': '1min' },
+  { 'nodes.cache.params.stampede': 'xfetch' },
+])('an entry that is refreshed early delays few reads, and leaves no timer out of reach: %j', (settings) => {
+  const { verdict, followUp } = verdictOf(CACHE, 'p99(users) < 200ms in every 10s', settings);
+  expect([verdict, followUp.notReached]).toEqual(['pass', undefined]);
+});
+
+test('an episode that starts a retry storm fails a bound that its own harm would not', () => {
+  const retries = { 'clients.users.timeout': '1s', 'clients.users.attempts': '8' };
+  const { verdict, followUp } = verdictOf(BRANCH, 'availability(users) > 95%', retries);
+  expect([verdict, followUp.episodes]).toMatchObject(['fail', [{ name: '0.0005% branch', lasts_s: null }]]);
+});
+
+test('a backlog that outlasts the budget leaves the verdict open, and the result names a duration', () => {
+  const text = BRANCH.replace('compute 3s', 'compute 30min').replace('0.0005%', '0.000001%');
+  const settings = { effort: '0.01', 'clients.users.timeout': 'unlimited' };
+  const { verdict, reasons } = verdictOf(text, 'availability(users) > 99%', settings);
+  expect([verdict, reasons]).toMatchObject([
+    'inconclusive',
+    [{ kind: 'rare episode', durationNeeded_s: expect.any(Number) }],
+  ]);
+});
