@@ -1,12 +1,11 @@
 /** Detects the format of a file, and passes its content to the reader. The readable part of a broken file is kept. */
 import { formatCount } from '../analysis/format.js';
 import { put } from '../kernel/collect.js';
+import { HEAD_LINES } from '../language/table/table.js';
 import { JSON_FORMATS, TEXT_FORMATS } from './formats.js';
 import type { Format, Found, Reader } from './found.js';
 import { refusalOfJson, refusalOfText } from './refusals.js';
 
-/** The number of lines from which the format of a text is detected. */
-const HEAD_LINES = 200;
 const PROBLEMS_MAX = 10;
 
 /**

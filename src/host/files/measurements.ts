@@ -5,6 +5,7 @@ import { pipeline, type Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { Found } from '../../import/found.js';
 import { FileReader } from '../../import/read-file.js';
+import { Lines } from '../../language/table/lines.js';
 import { statOf } from './read.js';
 
 const CHUNK = 2 ** 18;
@@ -14,15 +15,14 @@ export async function readMeasurements(paths: readonly string[]): Promise<Found>
   const found = new Found();
   for (const file of paths.flatMap(filesAt)) {
     const reader = new FileReader(file, found);
-    let rest = '';
+    const lines = new Lines();
     try {
       for await (const chunk of open(file).setEncoding('utf8')) {
-        const lines = (chunk as string).split('\n');
-        lines[0] = rest + lines[0];
-        rest = lines.pop()!;
-        for (const line of lines) reader.line(withoutMarks(line));
+        for (const line of lines.add(chunk)) reader.line(withoutMark(line));
+        // A binary file may have no line end, so it is refused without waiting for one.
+        if (lines.rest.startsWith('\0')) break;
       }
-      if (rest !== '') reader.line(withoutMarks(rest));
+      if (lines.rest !== '') reader.line(withoutMark(lines.rest));
       reader.end();
     } catch (error) {
       reader.end(`the rest cannot be read: ${(error as Error).message}`);
@@ -31,9 +31,8 @@ export async function readMeasurements(paths: readonly string[]): Promise<Found>
   return found;
 }
 
-/** Removes a byte order mark and a carriage return. */
-const withoutMarks = (line: string): string =>
-  line.slice(line.startsWith('\uFEFF') ? 1 : 0, line.endsWith('\r') ? -1 : undefined);
+/** Removes a byte order mark, which concatenated files have in any line. */
+const withoutMark = (line: string): string => (line.startsWith('\uFEFF') ? line.slice(1) : line);
 
 function filesAt(path: string): string[] {
   if (!existsSync(path) || !statSync(path).isDirectory()) return statOf(path) && [path];

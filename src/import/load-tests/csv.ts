@@ -1,69 +1,59 @@
-/** Reads CSV (RFC 4180) whose fields are separated by commas, semicolons, tabs or vertical bars. */
-import { formatCount } from '../../analysis/format.js';
-import { greatest } from '../../kernel/collect.js';
+/** Passes the rows of a table to the reader of a load test, which asks for fields by their titles. */
+import { MILLISECOND } from '../../kernel/time.js';
+import { type DecimalMark, numberOf } from '../../language/table/numbers.js';
+import {
+  checkWidth,
+  type Fields,
+  isTotalRow,
+  keyOf,
+  type Layout,
+  layoutOf,
+  Rows,
+} from '../../language/table/table.js';
+import { calendarUnitOf, secondsOf } from '../../language/table/times.js';
 import type { Reader } from '../found.js';
 
-/** Returns the field under a title in lower case, or `undefined` if the file has no such column. */
-export type Row = (title: string) => string | undefined;
-
-const ROW_LINES_MAX = 1000;
-
-const delimiterOf = (line: string): string => greatest(',;\t|', (each) => line.split(each).length)!;
-
-/** The fields of the first line, in lower case. */
-export function titlesOf(head: string): readonly string[] {
-  const line = head.trimStart().split('\n', 1)[0]!;
-  return (fieldsOf(line, delimiterOf(line)) ?? []).map((title) => title.trim().toLowerCase());
+export interface Row {
+  /** The field under a title, or `undefined` if the file has no such column. */
+  text(title: string): string | undefined;
+  /** NaN if the field is absent or no number. */
+  number(title: string): number;
+  /** A time in seconds, or NaN. Without a `unit` in ns, a number is a Unix time, or else in milliseconds. */
+  seconds(title: string, unit?: number): number;
 }
 
-/** An empty or absent field is NaN. */
-export const numberOf = (field: string | undefined): number => Number(field || Number.NaN);
+export const rowOf = (text: Row['text'], mark: DecimalMark): Row => ({
+  text,
+  number: (title) => numberOf(text(title) ?? '', mark),
+  seconds: (title, unit) =>
+    secondsOf(text(title) ?? '', mark, (time) => unit ?? calendarUnitOf(time) ?? MILLISECOND),
+});
 
-/** Passes on each row. A header is skipped wherever it occurs, because files are often concatenated. */
-export function csvReader(titles: readonly string[], rows: Required<Reader<Row>>): Reader<string> {
-  const columns = new Map(titles.map((title, i) => [title, i]));
-  const open: string[] = [];
-  let delimiter: string | undefined;
-  const unclosed = () =>
-    new Error(
-      `a quote is not closed, so the import leaves out ${formatCount(open.splice(0).length, 'line')}`,
-    );
+/** Detects the layout from the start of a file. */
+export const layoutIn = (head: string, isHeader: (titles: Fields) => boolean): Layout =>
+  layoutOf(head.split('\n'), isHeader);
+
+/** Whether a header has one of these titles. */
+export const hasTitle = (titles: Fields, ...wanted: readonly string[]): boolean =>
+  wanted.some((title) => titles.map(keyOf).includes(keyOf(title)));
+
+export function csvReader(layout: Layout, reader: Required<Reader<Row>>): Reader<string> {
+  const { titles = [], mark } = layout;
+  const columns = new Map<string, number | undefined>(titles.map((title, i) => [keyOf(title), i]));
+  const columnOf = (title: string) => columns.getOrInsertComputed(title, () => columns.get(keyOf(title)));
+  const width = titles.findLastIndex(Boolean) + 1;
+  const rows = new Rows({ ...layout, hasComments: false });
   return {
     add(line) {
-      if (line.trim() === '') return;
-      delimiter ??= delimiterOf(line);
-      const mayEnd = open.push(line) === 1 || line.includes('"');
-      const fields = mayEnd ? fieldsOf(open.join('\n'), delimiter) : undefined;
-      if (fields === undefined && open.length === ROW_LINES_MAX) throw unclosed();
+      const fields = rows.add(line);
       if (fields === undefined) return;
-      open.length = 0;
-      if (titles.every((title, i) => title === fields[i]?.trim().toLowerCase())) return;
-      rows.add((title) => {
-        const column = columns.get(title);
-        if (column === undefined) return undefined;
-        if (column < fields.length) return fields[column]!.trim();
-        throw new Error(`the row has only ${fields.length} of ${titles.length} fields`);
-      });
+      if (isTotalRow(fields)) throw new Error('the row is a total, so it is left out');
+      checkWidth(fields, Math.max(width, Math.min(fields.length, titles.length)));
+      reader.add(rowOf((title) => fields[columnOf(title) ?? -1], mark));
     },
     end() {
+      reader.end();
       rows.end();
-      if (open.length > 0) throw unclosed();
     },
   };
-}
-
-/** Returns `undefined` if the text ends inside a quoted field. */
-function fieldsOf(text: string, delimiter: string): string[] | undefined {
-  if (!text.includes('"')) return text.split(delimiter);
-  const fields: string[] = [];
-  for (let at = 0; at <= text.length;) {
-    let quote = text[at] === '"' ? text.indexOf('"', at + 1) : at;
-    while (quote > at && text[quote + 1] === '"') quote = text.indexOf('"', quote + 2);
-    if (quote < 0) return undefined;
-    const next = text.indexOf(delimiter, quote);
-    const end = next < 0 ? text.length : next;
-    fields.push(quote > at ? text.slice(at + 1, quote) : text.slice(at, end));
-    at = end + 1;
-  }
-  return fields;
 }

@@ -6,9 +6,9 @@ import { MILLISECOND } from '../../kernel/time.js';
 import type { Found, Measurement } from '../found.js';
 import { SizeCounts } from '../sizes.js';
 import { type Users, withUsers } from './closed-loop.js';
-import { numberOf, type Row } from './csv.js';
+import type { Row } from './csv.js';
 import { arrivalsOf, Latencies } from './latencies.js';
-import { hasFailed, secondsOf } from './requests-csv.js';
+import { hasFailed } from './requests-csv.js';
 
 /** Times are in ms. An unknown number is NaN. */
 interface Sample {
@@ -29,9 +29,9 @@ const endOf = ({ start, elapsed }: Sample): number => start + elapsed;
 
 /** Whether a Transaction Controller wrote the row. Its message may be empty or not saved, but it never has data. */
 export const isTotal = (row: Row): boolean =>
-  row('responsemessage')
-    ? row('responsemessage')!.startsWith('Number of samples in transaction')
-    : row('url') === 'null' && row('datatype') === '';
+  row.text('responsemessage')
+    ? row.text('responsemessage')!.startsWith('Number of samples in transaction')
+    : row.text('url') === 'null' && row.text('datatype') === '';
 
 export class Samples {
   /** The samples of each thread, in the order of the file. */
@@ -47,25 +47,29 @@ export class Samples {
   ) {}
 
   add(row: Row, isInRequest = false): void {
-    const label = row('label') ?? '';
+    const label = row.text('label') ?? '';
+    const success = row.text('success');
+    if (!/\d/.test(row.text('timestamp') ?? '0')) throw new Error('the row has no timeStamp');
+    if (success !== undefined && !/^(true|false|1|0)$/i.test(success))
+      throw new Error(`success is "${success}", and not true or false`);
     const sample: Sample = {
       label: this.labels.get(label) ?? put(this.labels, label, label),
-      start: Math.round(1000 * secondsOf(row('timestamp') ?? '', undefined)),
-      elapsed: numberOf(row('elapsed')),
-      idle: numberOf(row('idletime')) || 0,
+      start: Math.round(1000 * row.seconds('timestamp')),
+      elapsed: row.number('elapsed'),
+      idle: row.number('idletime') || 0,
       isTotal: isTotal(row),
-      isFailed: hasFailed(row('success') ?? row('responsecode') ?? 'ok'),
-      sent: numberOf(row('sentbytes')),
-      received: numberOf(row('bytes')),
+      isFailed: hasFailed(success ?? row.text('responsecode') ?? 'ok'),
+      sent: row.number('sentbytes'),
+      received: row.number('bytes'),
     };
     if (!(sample.elapsed >= 0 && sample.elapsed < Infinity))
       throw new Error('the elapsed time is negative or not a number');
-    if (numberOf(row('samplecount')) > 1) throw new Error('the row is the sum of several samples');
-    const name = row('threadname') ? `${row('hostname')} ${row('threadname')}` : '';
-    this.allThreads = Math.max(this.allThreads, numberOf(row('allthreads')) || 0);
+    if (row.number('samplecount') > 1) throw new Error('the row is the sum of several samples');
+    const name = row.text('threadname') ? `${row.text('hostname')} ${row.text('threadname')}` : '';
+    this.allThreads = Math.max(this.allThreads, row.number('allthreads') || 0);
     this.count++;
     if (isInRequest || isSubResult(sample, this.threads.get(name)?.at(-1))) this.subResults++;
-    else if (!row('responsemessage')?.includes('in transaction : 0,'))
+    else if (!row.text('responsemessage')?.includes('in transaction : 0,'))
       (this.threads.get(name) ?? put(this.threads, name, [])).push(sample);
   }
 

@@ -1,6 +1,6 @@
 /** Reads the results of JMeter. See "CSV Log format" and "Sample Attributes" in the chapter "Listeners" of its manual. */
 import type { Format } from '../found.js';
-import { csvReader, titlesOf } from './csv.js';
+import { csvReader, hasTitle, layoutIn, rowOf } from './csv.js';
 import { isTotal, Samples } from './jmeter-samples.js';
 
 const FIRST = 'timeStamp,elapsed,label,responseCode,responseMessage,threadName,dataType,success';
@@ -11,26 +11,30 @@ const DEFAULTS = [
   'failureMessage,bytes,grpThreads,allThreads,Latency,IdleTime',
   'failureMessage,bytes,sentBytes,grpThreads,allThreads,Latency,IdleTime,Connect',
   'failureMessage,bytes,sentBytes,grpThreads,allThreads,URL,Latency,IdleTime,Connect',
-].map((rest) => titlesOf(`${FIRST},${rest}`));
+].map((rest) => `${FIRST},${rest}`.toLowerCase().split(','));
 
 const hasHeader = (first: readonly string[]): boolean =>
-  first.includes('elapsed') && ['label', 'threadname', 'allthreads'].some((title) => first.includes(title));
+  hasTitle(first, 'elapsed') && hasTitle(first, 'label', 'threadname', 'allthreads');
 
 const isSample = (first: readonly string[]): boolean =>
-  /^\d{13},\d+,(true|false)$/.test([first[0], first[1], first[7]].join());
+  /^\d{13},\d+,(true|false)$/i.test([first[0], first[1], first[7]].join());
 
 export const jmeterCsv: Format<string> = {
   name: 'JMeter CSV',
-  matches: (head) => hasHeader(titlesOf(head)) || isSample(titlesOf(head)),
+  matches(head) {
+    const { titles, first } = layoutIn(head, hasHeader);
+    return titles !== undefined || isSample(first);
+  },
   start(file, found, head) {
-    const first = titlesOf(head);
+    const layout = layoutIn(head, hasHeader);
     const samples = new Samples(file, found);
-    if (hasHeader(first)) return csvReader(first, samples);
-    const titles = DEFAULTS.find(({ length }) => length === first.length) ?? titlesOf(FIRST);
+    if (layout.titles !== undefined) return csvReader(layout, samples);
+    const { first } = layout;
+    const titles = DEFAULTS.find(({ length }) => length === first.length) ?? FIRST.toLowerCase().split(',');
     found.warnings.push(
       `${file}: there is no header, so the columns are assumed to be ${titles.join(', ')}.`,
     );
-    return csvReader(titles, samples);
+    return csvReader({ ...layout, titles: first.map((_, i) => titles[i] ?? '') }, samples);
   },
 };
 
@@ -72,7 +76,7 @@ export const jmeterXml: Format<string> = {
             Array.from(tag.matchAll(/(\w+)="([^"]*)"/g), ([, key, value]) => [key, value]),
           );
           const isInRequest = open.includes(true);
-          const row = (title: string) => values.get(ATTRIBUTES[title]);
+          const row = rowOf((title) => values.get(ATTRIBUTES[title]), '.');
           if (!tag.endsWith('/>')) open.push(!isTotal(row));
           samples.add(row, isInRequest);
         }

@@ -2,9 +2,11 @@
 import { formatCount, formatDuration } from '../../analysis/format.js';
 import { listed } from '../../kernel/text.js';
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
+import type { DecimalMark } from '../../language/table/numbers.js';
+import { calendarUnitOf, secondsOf } from '../../language/table/times.js';
 import type { Format, Found, Measurement, RatePoint } from '../found.js';
 import { sizeText } from '../sizes.js';
-import { csvReader, numberOf, titlesOf } from './csv.js';
+import { csvReader, hasTitle, layoutIn } from './csv.js';
 import { arrivalsOf, Latencies, sampleBetween, unsteady } from './latencies.js';
 
 type Values = Readonly<Record<string, number | undefined>>;
@@ -136,23 +138,27 @@ export const k6Points: Format<unknown> = {
           metric: string;
           data: { time: string; value: number; tags: Tags | null };
         };
-        if (type === 'Point') points.add(metric, data.value, () => [secondsOf(data.time), data.tags ?? {}]);
+        if (type === 'Point') points.add(metric, data.value, () => [timeOf(data.time, '.'), data.tags ?? {}]);
       },
       end: () => points.end(),
     };
   },
 };
 
+const isHeader = (titles: readonly string[]): boolean =>
+  ['metric_name', 'timestamp', 'metric_value'].every((title) => hasTitle(titles, title));
+
 export const k6Csv: Format<string> = {
   name: 'k6 CSV',
-  matches: (head) => head.startsWith('metric_name,timestamp,metric_value'),
+  matches: (head) => layoutIn(head, isHeader).titles !== undefined,
   start(file, found, head) {
     const points = new Points(file, 'k6 CSV', found);
-    return csvReader(titlesOf(head), {
+    const layout = layoutIn(head, isHeader);
+    return csvReader(layout, {
       add: (row) =>
-        points.add(row('metric_name')!, numberOf(row('metric_value')), () => [
-          secondsOf(row('timestamp')!),
-          { expected_response: row('expected_response'), error_code: row('error_code') },
+        points.add(row.text('metric_name')!, row.number('metric_value'), () => [
+          timeOf(row.text('timestamp')!, layout.mark),
+          { expected_response: row.text('expected_response'), error_code: row.text('error_code') },
         ]),
       end: () => points.end(),
     });
@@ -160,13 +166,9 @@ export const k6Csv: Format<string> = {
 };
 
 /** Reads RFC 3339, or Unix time in seconds, milliseconds, microseconds or nanoseconds. */
-function secondsOf(text: string): number {
-  const fraction = /\.\d+/.exec(text)?.[0] ?? '';
-  let seconds = text.includes('T')
-    ? Date.parse(text.replace(fraction, '')) / 1000 + Number(fraction)
-    : Number(text);
-  if (!Number.isFinite(seconds)) throw new Error('the time cannot be read');
-  while (seconds > 1e11) seconds /= 1000;
+function timeOf(text: string, mark: DecimalMark): number {
+  const seconds = secondsOf(text, mark, (time) => calendarUnitOf(time) ?? SECOND);
+  if (Number.isNaN(seconds)) throw new Error('the time cannot be read');
   return seconds;
 }
 

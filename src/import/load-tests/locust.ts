@@ -6,7 +6,7 @@ import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { Format, Found, Measurement } from '../found.js';
 import { sizeText } from '../sizes.js';
 import { withUsers } from './closed-loop.js';
-import { csvReader, numberOf, type Row, titlesOf } from './csv.js';
+import { csvReader, hasTitle, layoutIn, type Row } from './csv.js';
 import { arrivalsOf, Latencies, sampleBetween } from './latencies.js';
 
 /** A row of the history, with the number of requests since the start. */
@@ -23,26 +23,27 @@ const FAILURES = ['failure count', 'total failure count', '# failures'];
 /** The course of the load is estimated from at most this many requests. */
 const TIMES_MAX = 100_000;
 
-const numberIn = (row: Row, titles: readonly string[]) => numberOf(titles.map(row).find(Boolean));
+const numberIn = (row: Row, titles: readonly string[]) => row.number(titles.find(row.text) ?? titles[0]!);
+const isHeader = (titles: readonly string[]) => hasTitle(titles, 'name') && hasTitle(titles, ...REQUESTS);
 const ifKnown = (value: number) => (value >= 0 && value < Infinity ? value : undefined);
 
 export const locustCsv: Format<string> = {
   name: 'Locust CSV',
-  matches: (head) =>
-    titlesOf(head).includes('name') && REQUESTS.some((each) => titlesOf(head).includes(each)),
+  matches: (head) => layoutIn(head, isHeader).titles !== undefined,
   start(file, found, head) {
-    const titles = titlesOf(head);
-    const isHistory = titles.includes('timestamp');
+    const layout = layoutIn(head, isHeader);
+    const titles = layout.titles!;
+    const isHistory = hasTitle(titles, 'timestamp');
     const percentiles = titles.filter((title) => /^\d\d?(\.\d+)?%$/.test(title));
     const names = new Map<string, Measurement>();
     const moments: Moment[] = [];
     let total: Measurement | undefined;
-    return csvReader(titles, {
+    return csvReader(layout, {
       add(row) {
         // With --csv-full-history, which adds a row for each name, percentiles cover only the last 10 s.
         const own = measurementOf(row, isHistory && names.size > 0 ? [] : percentiles, file);
-        if (!/^(Aggregated|Total)$/.test(row('name')!)) {
-          names.set(`${row('type') ?? row('method')} ${row('name')}`, own);
+        if (!/^(Aggregated|Total)$/.test(row.text('name')!)) {
+          names.set(`${row.text('type') ?? row.text('method')} ${row.text('name')}`, own);
           return;
         }
         if (total !== undefined && (!isHistory || own.requests < total.requests)) {
@@ -53,8 +54,8 @@ export const locustCsv: Format<string> = {
         }
         total = own;
         moments.push({
-          seconds: numberOf(row('timestamp')),
-          users: numberOf(row('user count')),
+          seconds: row.seconds('timestamp', SECOND),
+          users: row.number('user count'),
           requests: own.requests,
         });
       },
@@ -79,7 +80,7 @@ function measurementOf(row: Row, percentiles: readonly string[], source: string)
   if (!(Number.isSafeInteger(requests) && requests >= 0))
     throw new Error('the number of requests cannot be read');
   const stated = percentiles.map(
-    (title) => [Number(`${title.slice(0, -1)}e-2`), numberOf(row(title)) * MILLISECOND] as const,
+    (title) => [Number(`${title.slice(0, -1)}e-2`), row.number(title) * MILLISECOND] as const,
   );
   // Percentiles are rounded to two digits, so they can lie outside the range of the response times.
   const known = [...new Map([[0.5, median ?? Number.NaN], ...stated])]
@@ -91,7 +92,7 @@ function measurementOf(row: Row, percentiles: readonly string[], source: string)
     source,
     isSummary: true,
     requests,
-    rate: ifKnown(numberOf(row('requests/s'))) || undefined,
+    rate: ifKnown(row.number('requests/s')) || undefined,
     failed: ifKnown(numberIn(row, FAILURES)),
     mean,
     quantiles: known.filter(({ quantile }) => quantile === 0.5 || requests >= valuesNeeded(quantile)),

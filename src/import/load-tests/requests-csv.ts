@@ -1,35 +1,39 @@
 /** Reads a CSV file with one request in each row. The header names the columns and their units, as in `latency_ms`. */
 import { listed } from '../../kernel/text.js';
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
+import { keyOf, unitIn } from '../../language/table/table.js';
 import type { Format } from '../found.js';
 import { SizeCounts } from '../sizes.js';
-import { csvReader, numberOf, titlesOf } from './csv.js';
+import { csvReader, layoutIn } from './csv.js';
 import { arrivalsOf, Latencies, unsteady } from './latencies.js';
 
 /** The names of the columns, in order of preference. */
-const LATENCY = ['elapsed', 'latency', 'duration', 'response_?time'];
+const LATENCY = ['elapsed', 'latency', 'duration', 'responsetime'];
 const START = ['due', 'planned', 'intended', 'sent', 'start', 'timestamp', 'time'];
-const STATUS = ['success', 'status', 'status_?code', 'response_?code', 'code'];
-const SENT = ['request_?(?:size|bytes|length)', 'sent_?bytes'];
-const RECEIVED = ['response_?(?:size|bytes|length)', 'received_?bytes', 'bytes'];
+const STATUS = ['success', 'status', 'statuscode', 'responsecode', 'code'];
+const SENT = ['request(?:size|bytes|length)', 'sentbytes'];
+const RECEIVED = ['response(?:size|bytes|length)', 'receivedbytes', 'bytes'];
 const UNITS: Readonly<Record<string, number>> = { ns: 1, us: 1000, ms: MILLISECOND, s: SECOND };
 
 function columnOf(titles: readonly string[], names: readonly string[]) {
   for (const name of names)
     for (const title of titles) {
-      const match = new RegExp(`^${name}(?:_(ns|us|ms|s))?$`).exec(title);
-      if (match !== null) return { title, unit: UNITS[match[1] ?? ''] };
+      const { bare, unit } = unitIn(title);
+      if (new RegExp(`^${name}$`).test(keyOf(bare))) return { title, unit: UNITS[unit ?? ''] };
     }
   return undefined;
 }
+
+const layoutFor = (head: string) => layoutIn(head, (titles) => columnOf(titles, LATENCY) !== undefined);
 
 export const hasFailed = (status: string): boolean => !/^([123]\d\d|ok|success|true|1)$/i.test(status);
 
 export const requestsCsv: Format<string> = {
   name: 'CSV of requests',
-  matches: (head) => columnOf(titlesOf(head), LATENCY) !== undefined,
+  matches: (head) => layoutFor(head).titles !== undefined,
   start(file, found, head) {
-    const titles = titlesOf(head);
+    const layout = layoutFor(head);
+    const titles = layout.titles!;
     const columns = [LATENCY, START, STATUS, SENT, RECEIVED].map((names) => columnOf(titles, names));
     const [latency, start, status, sent, received] = columns;
     const latencies = new Latencies();
@@ -37,17 +41,17 @@ export const requestsCsv: Format<string> = {
     const responseSizes = new SizeCounts();
     const starts: number[] = [];
     let failed = 0;
-    return csvReader(titles, {
+    return csvReader(layout, {
       add(row) {
-        const time = start && secondsOf(row(start.title)!, start.unit);
+        const time = start && row.seconds(start.title, start.unit);
         if (Number.isNaN(time)) throw new Error('the start time cannot be read');
-        const isFailed = status !== undefined && hasFailed(row(status.title)!);
-        latencies.add(numberOf(row(latency!.title)) * (latency!.unit ?? MILLISECOND));
+        const isFailed = status !== undefined && hasFailed(row.text(status.title)!);
+        latencies.add(row.number(latency!.title) * (latency!.unit ?? MILLISECOND));
         if (time !== undefined) starts.push(time);
         if (isFailed) failed++;
         else {
-          requestSizes.add(sent && numberOf(row(sent.title)));
-          responseSizes.add(received && numberOf(row(received.title)));
+          requestSizes.add(sent && row.number(sent.title));
+          responseSizes.add(received && row.number(received.title));
         }
       },
       end() {
@@ -71,14 +75,3 @@ export const requestsCsv: Format<string> = {
     });
   },
 };
-
-/**
- * A number without a unit is read as milliseconds, unless its magnitude suggests a Unix time in seconds. Returns NaN
- * if the text is no time.
- */
-export function secondsOf(text: string, unit: number | undefined): number {
-  if (/^\d{4}[-/]/.test(text)) return Date.parse(text) / 1000;
-  const number = numberOf(text);
-  if (!Number.isFinite(number)) return Number.NaN;
-  return number / (SECOND / (unit ?? (number > 1e9 && number < 1e10 ? SECOND : MILLISECOND)));
-}
