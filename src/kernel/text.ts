@@ -6,6 +6,12 @@ export const inThousands = (digits: string): string => digits.replace(/\B(?=(\d{
 /** A ratio in percent, without the rounding error of the multiplication: 7 for 0.07. */
 export const inPercent = (ratio: number): number => Number((ratio * 100).toPrecision(12));
 
+/** The quantile that a name such as `p50`, `p99.9` or `p999` stands for. The exponent gives exactly 0.999, unlike 99.9 / 100. */
+export function quantileNamed(name: string): number | undefined {
+  const percent = /^p(\d{1,2}(?:\.\d{1,6})?)$/.exec(name.replace(/^p99(?=\d+$)/, 'p99.'))?.[1];
+  return Number(`${percent}e-2`) || undefined;
+}
+
 /**
  * Joins items for a sentence: `a, b and c`; beyond `max` items `a, b and 3 more`. Uses semicolons if the items contain
  * commas: `a, 1 s; b and c`.

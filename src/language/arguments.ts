@@ -23,7 +23,7 @@ export function bind(call: Call, names: readonly string[], required: number, exa
     if (argument.label !== undefined) {
       const pair = show(argument.label);
       const hint = /^[-+.\d]+$/.test(pair)
-        ? `write ${pair}${show(argument.value)}, without a space`
+        ? `if ${show(argument.value)} is a unit, write it without a space`
         : undefined;
       return fail(argument, `arguments as in ${example}`, `${pair} ${show(argument.value)}`, hint);
     }
@@ -33,6 +33,9 @@ export function bind(call: Call, names: readonly string[], required: number, exa
         argument,
         `at most ${names.length === 1 ? '1 argument' : `${names.length} arguments`}, as in ${example}`,
         `${call.args.length} arguments`,
+        /\b\d+, \d/.test(show(call))
+          ? 'a comma separates arguments, so write numbers as in 1200 and 1.5'
+          : undefined,
       );
     if (!names.includes(name))
       return fail(argument, `${oneOf(names)} as in ${example}`, name, didYouMean(name, names));

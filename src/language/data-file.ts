@@ -1,25 +1,53 @@
 /**
- * Parses the data files of a scenario, which have one value per line. The unit is given on each line, or once by `unit=`.
- *
- * The caller provides the function that reads files. Blank lines and lines that begin with `#` are ignored.
+ * Reads the values of `empirical` and `trace`: a list, or one column of a table. The unit is given with each value, in the
+ * title of the column, or by `unit=`. The caller provides the function that reads files.
  */
-
 import { bind, type Call, quantityOf, readEach } from './arguments.js';
 import { type Expression, fail, ok, show } from './expression.js';
 import type { ReadFile } from './outside.js';
-import type { Read } from './problem.js';
-import { parseQuantity, type ReadKind, unitsOf } from './quantity.js';
+import { andThen, type Read } from './problem.js';
+import { expectedQuantity, parseQuantity, type ReadKind, unitsOf } from './quantity.js';
 import { didYouMean, oneOf } from './suggest.js';
+import { TableError } from './table/error.js';
+import { Lines } from './table/lines.js';
+import { type DecimalMark, numberOf } from './table/numbers.js';
+import {
+  checkWidth,
+  type Fields,
+  HEAD_LINES,
+  isTotalRow,
+  keyOf,
+  type Layout,
+  layoutOf,
+  Rows,
+  unitIn,
+} from './table/table.js';
 
-/** Maximum number of values. */
-const MOST_VALUES = 1_000_000;
+export const VALUES_MAX = 1_000_000;
+const CHUNK = 2 ** 16;
 
-/** Parses `name(FILE)`, `name(FILE, unit=ms)` or `name([1ms, 2ms])`. */
-export function valuesOf(call: Call, kind: ReadKind, readFile: ReadFile): Read<readonly number[]> {
+/** What is known about the fields of a column. */
+export interface Notation {
+  readonly unit: string | undefined;
+  readonly mark: DecimalMark;
+}
+
+/** Reads one field. Throws {@link TableError} if it cannot. */
+export type FieldReader = (field: string, notation: Notation) => number;
+
+type Source = Expression & { readonly text: string };
+
+/** Parses `name(FILE, unit=ms, column=latency)` or `name([1ms, 2ms])`. */
+export function valuesOf(
+  call: Call,
+  kind: ReadKind,
+  readFile: ReadFile,
+  readField: FieldReader = (field, notation) => quantityIn(field, kind, notation),
+): Read<readonly number[]> {
   const example = `${call.name}("values.txt", unit=ms) or ${call.name}([1ms, 2ms])`;
-  const bound = bind(call, ['file', 'unit'], 1, example);
+  const bound = bind(call, ['file', 'unit', 'column'], 1, example);
   if (!bound.ok) return bound;
-  const source = bound.value.get('file') as Expression;
+  const source = bound.value.get('file')!;
   if (source.kind === 'list')
     return source.items.length > 0
       ? readEach(source.items, (item) => quantityOf(item, kind))
@@ -32,26 +60,96 @@ export function valuesOf(call: Call, kind: ReadKind, readFile: ReadFile): Read<r
   const text = readFile(source.text);
   if (text === undefined)
     return fail(source, 'a file that can be read', source.text, 'the path is relative to the scenario file');
-  return valuesIn(text, kind, unit === undefined ? '' : show(unit), source);
+  if (
+    linesIn(text)
+      .drop(VALUES_MAX + HEAD_LINES)
+      .some(Boolean)
+  )
+    return tooMany(source);
+  const layout = layoutOf(linesIn(text).take(HEAD_LINES).toArray(), isHeader);
+  return andThen(columnOf(layout, bound.value.get('column'), source), (column) => {
+    const titled = unitIn(layout.titles?.[column] ?? '').unit;
+    const notation = { unit: unit === undefined ? titled : show(unit), mark: layout.mark };
+    return valuesIn(text, layout, source, (fields) => readField(fields[column] ?? '', notation));
+  });
 }
 
-function valuesIn(text: string, kind: ReadKind, unit: string, at: Expression & { text: string }) {
-  const values: number[] = [];
-  const lines = text.split(/\r?\n/);
-  for (const [index, raw] of lines.entries()) {
-    const line = raw.trim();
-    if (line === '' || line.startsWith('#')) continue;
-    if (values.length >= MOST_VALUES) return fail(at, `at most ${MOST_VALUES} values`, 'more');
-    const read = parseQuantity(kind, line + unit);
-    if (!read.ok) {
-      const { expected, received, hint } = read.problem;
-      const unitHint =
-        unit === ''
-          ? `${hint === undefined ? '' : `${hint} `}(an argument such as unit=ms sets the unit of all lines)`
-          : hint;
-      return fail(at, expected, `${received} in line ${index + 1} of ${at.text}`, unitHint);
-    }
-    values.push(read.value);
-  }
-  return values.length > 0 ? ok(values) : fail(at, 'at least one value', `${at.text} without values`);
+/** Reads a number in the unit of its column, or a quantity with a unit of its own. */
+export function quantityIn(field: string, kind: ReadKind, { unit = '', mark }: Notation): number {
+  const [, digits = '', own = ''] = /^(.*?\d)\s*([^\d.,]*)$/.exec(field) ?? [];
+  const number = numberOf(digits, mark);
+  const read = parseQuantity(kind, Number.isNaN(number) ? field : `${number}${own || unit}`);
+  if (read.ok) return read.value;
+  const lacksUnit = !Number.isNaN(number) && (own || unit) === '';
+  const hint = lacksUnit
+    ? `add an argument such as unit=${unitsOf(kind).includes('ms') ? 'ms' : unitsOf(kind)[0]}`
+    : read.problem.hint;
+  throw new TableError(`"${field}" is not ${expectedQuantity(kind)}${hint === undefined ? '' : `; ${hint}`}`);
 }
+
+/** A header has a word, and nothing that begins like a number. */
+const isHeader = (titles: Fields): boolean =>
+  titles.some((title) => /^\p{L}/u.test(title)) && !titles.some((title) => /^[-+.]?\d/.test(title));
+
+/** The lines of a text, without an array of them all. */
+function* linesIn(text: string): Generator<string> {
+  const lines = new Lines();
+  for (let at = 0; at < text.length; at += CHUNK) yield* lines.add(text.slice(at, at + CHUNK));
+  yield lines.rest;
+}
+
+/** The index of the column with the values. `given` is its title or its number. */
+function columnOf(
+  { titles = [], first }: Layout,
+  given: Expression | undefined,
+  source: Source,
+): Read<number> {
+  const names = first.flatMap((field, i) => (field === '' ? [] : [titles[i] ?? String(i + 1)]));
+  if (given === undefined) {
+    if (names.length <= 1) return ok(Math.max(0, first.findIndex(Boolean)));
+    const hint = `choose ${oneOf(names)}, as in column=${names[0]!.includes(' ') ? `"${names[0]}"` : names[0]}${titles.length === 0 ? ', or write decimals with a point' : ''}`;
+    return fail(
+      source,
+      'a file with one column, or the argument column',
+      `${names.length} columns in ${source.text}`,
+      hint,
+    );
+  }
+  const name = given.kind === 'quoted' ? given.text : show(given);
+  const titled = titles.findIndex((title) => [title, unitIn(title).bare].map(keyOf).includes(keyOf(name)));
+  const column = /^\d+$/.test(name) ? Number(name) - 1 : titled;
+  return column >= 0 && column < first.length
+    ? ok(column)
+    : fail(given, `a column of ${source.text}: ${oneOf(names)}`, name, didYouMean(name, names));
+}
+
+function valuesIn(
+  text: string,
+  layout: Layout,
+  source: Source,
+  read: (fields: Fields) => number,
+): Read<readonly number[]> {
+  const values: number[] = [];
+  const rows = new Rows(layout);
+  try {
+    for (const line of linesIn(text)) {
+      const fields = rows.add(line);
+      if (fields === undefined || isTotalRow(fields)) continue;
+      checkWidth(fields, layout.width);
+      if (values.push(read(fields)) > VALUES_MAX) return tooMany(source);
+    }
+    rows.end();
+  } catch (error) {
+    if (!(error instanceof TableError)) throw error;
+    return fail(
+      source,
+      'a value in each row',
+      `an error in line ${rows.lines} of ${source.text}`,
+      error.message,
+    );
+  }
+  return values.length > 0 ? ok(values) : fail(source, 'at least one value', `${source.text} without values`);
+}
+
+const tooMany = (source: Source): Read<never> =>
+  fail(source, `at most ${VALUES_MAX} values`, `more in ${source.text}`, 'use a part of the file');

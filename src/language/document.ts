@@ -22,11 +22,12 @@ import { type Guarded, guardExpressions } from './quote-expressions.js';
 /** Maximum size of a file, in characters. */
 export const LARGEST_FILE = 1_048_576;
 /** Maximum nesting depth. */
-const DEEPEST = 40;
+export const DEEPEST = 40;
 /** Maximum number of values, aliases expanded. */
-const MOST_NODES = 100_000;
+export const MOST_NODES = 100_000;
 /** Maximum number of syntax errors reported, because later ones usually follow from the first. */
 const MOST_SYNTAX_ERRORS = 5;
+const MERGE = '<<';
 
 export type Node =
   | { readonly kind: 'map'; readonly entries: readonly Entry[]; readonly offset: number }
@@ -236,11 +237,21 @@ function convert(contents: ParsedNode, text: string, guarded: Guarded): Document
         });
       seen.add(name);
     }
-    return entries;
+    return seen.has(MERGE) ? merged(entries) : entries;
   }
 
   const root = walk(contents, 0, 0);
   return problems.length === 0 ? { ok: true, root } : { ok: false, problems };
+}
+
+/** Replaces YAML's merge key by the entries of its mappings. Own keys take precedence, and then those of earlier mappings. */
+function merged(entries: readonly Entry[]): readonly Entry[] {
+  const taken = new Set(entries.map(({ key }) => key));
+  return entries.flatMap((entry) => {
+    const sources = entry.value.kind === 'list' ? entry.value.items : [entry.value];
+    if (entry.key !== MERGE || sources.some(({ kind }) => kind !== 'map')) return [entry];
+    return sources.flatMap(entriesIn).filter(({ key }) => !taken.has(key) && taken.add(key));
+  });
 }
 
 function scalarOf(node: ParsedNode, at: number, text: string, { restore }: Guarded): Node {

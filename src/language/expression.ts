@@ -7,6 +7,7 @@
  *     operand    = word [ "(" arguments ")" ] | "quoted text" | "[" expression { "," expression } "]"
  *     argument   = [ word "=" ] expression | expression [ ":" ] expression
  */
+import { LOOSE_QUANTITY } from './loose-quantity.js';
 import type { ExpressionProblem, Read } from './problem.js';
 
 export type Expression =
@@ -38,11 +39,13 @@ export interface Token {
 /** Maximum length of an expression. */
 const LONGEST_EXPRESSION = 1_048_576;
 /** Maximum nesting depth. */
-const DEEPEST = 24;
+export const DEEPEST = 24;
 
 const SIGNS = ['<=', '>=', '==', '<', '>', '(', ')', '[', ']', ',', '=', ':'];
 /** A time of day such as `20:00` is one word if it is the value of a named argument. */
 const TIME_OF_DAY = /(?<==\s?)\d+(?::\d+)+/y;
+/** A quantity is one word. So is a bound with a decimal comma, for which the reader of quantities has a hint. */
+const QUANTITY = new RegExp(String.raw`${LOOSE_QUANTITY}|(?<=(?:^|[<>]=?) ?)\d+,\d+[%a-z]*`, 'y');
 const WORD = /[^\s()[\],=:<>"'{}]+/y;
 
 /** Iterates over tokens; `peek` stays at the final `end` token. */
@@ -105,8 +108,8 @@ function tokenAt(text: string, offset: number): Read<Token> {
     if (end < 0) return fail({ offset }, `a closing ${quote}`, 'the end of the expression');
     return ok({ kind: 'quoted', text: text.slice(offset + 1, end), offset });
   }
-  WORD.lastIndex = TIME_OF_DAY.lastIndex = offset;
-  const word = (TIME_OF_DAY.exec(text) ?? WORD.exec(text))?.[0];
+  WORD.lastIndex = TIME_OF_DAY.lastIndex = QUANTITY.lastIndex = offset;
+  const word = (TIME_OF_DAY.exec(text) ?? QUANTITY.exec(text) ?? WORD.exec(text))?.[0];
   return word === undefined
     ? fail({ offset }, 'an expression', quote)
     : ok({ kind: 'word', text: word, offset });

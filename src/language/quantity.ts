@@ -1,9 +1,11 @@
 /**
- * Parses quantities (`20ms`, `500/s`, `1%`, `64KiB`, `10MiB/s`) into one unit per kind.
+ * Parses quantities (`20ms`, `500/s`, `1%`, `64KiB`, `10MiB/s`) into one unit per kind. It also reads them as Foretell
+ * prints them (`1,200/s`, `99.9 %`) and as they are spoken (`1000 rps`, `1h30m`).
  *
  * Returns a number or a problem; the caller adds the position in the file.
  */
 import { END_OF_TIME } from '../kernel/time.js';
+import { GROUPED } from './large-number.js';
 
 /** What a quantity measures. Units of the values: ns, ratio 0..1, per second, bytes, bytes per second. */
 export type QuantityKind = 'duration' | 'ratio' | 'rate' | 'size' | 'bandwidth';
@@ -72,10 +74,12 @@ const SIZE_UNITS = new Map<string, Unit>([
   ['MB', { ten: 6 }],
   ['GB', { ten: 9 }],
   ['TB', { ten: 12 }],
+  ['PB', { ten: 15 }],
   ['KiB', { times: 1024 }],
   ['MiB', { times: 1024 * 1024 }],
   ['GiB', { times: 1024 * 1024 * 1024 }],
   ['TiB', { times: 1024 * 1024 * 1024 * 1024 }],
+  ['PiB', { times: 1024 * 1024 * 1024 * 1024 * 1024 }],
 ]);
 
 const RATE_UNITS = new Map<string, Unit>([
@@ -86,6 +90,7 @@ const RATE_UNITS = new Map<string, Unit>([
   ['/min', { over: 60 }],
   ['/m', { over: 60 }],
   ['/h', { over: 3600 }],
+  ['/d', { over: 86_400 }],
 ]);
 
 const BANDWIDTH_UNITS = new Map<string, Unit>([
@@ -94,6 +99,7 @@ const BANDWIDTH_UNITS = new Map<string, Unit>([
   ['kbit/s', { times: 125 }],
   ['Mbit/s', { times: 125e3 }],
   ['Gbit/s', { times: 125e6 }],
+  ['Tbit/s', { times: 125e9 }],
   ['kbps', { times: 125 }],
   ['Mbps', { times: 125e3 }],
   ['Gbps', { times: 125e6 }],
@@ -156,7 +162,49 @@ const KINDS: Readonly<Record<ReadKind, Kind>> = {
   },
 };
 
-const NUMBER = /^([+-]?(?:\d+(?:\.\d*)?|\.\d+))(?:e([+-]?\d{1,4}))?\s*(.*)$/;
+/** The other spellings of each unit. */
+const SPELLINGS: Readonly<Record<string, readonly string[]>> = {
+  ms: ['msec', 'millis', 'millisecond', 'milliseconds'],
+  s: ['sec', 'secs', 'second', 'seconds'],
+  min: ['mins', 'minute', 'minutes'],
+  h: ['hr', 'hour', 'hours'],
+  d: ['day', 'days'],
+  w: ['week', 'weeks'],
+  y: ['year', 'years'],
+  '%': ['percent'],
+  B: ['byte', 'bytes'],
+  '/s': ['/sec', '/second', 'req/s', 'ops/s', 'rps', 'RPS', 'qps', 'QPS', 'tps', 'TPS'],
+  '/min': ['/minute', 'req/min', 'rpm', 'RPM'],
+  '/h': ['/hour'],
+  '/d': ['/day'],
+};
+
+const STANDARD: ReadonlyMap<string, string> = new Map([
+  ...Object.entries(SPELLINGS).flatMap(([unit, others]) => others.map((other) => [other, unit] as const)),
+  ...['k', 'M'].flatMap((prefix) =>
+    SPELLINGS['/s']!.map((other) => [prefix + other, `${prefix}/s`] as const),
+  ),
+]);
+
+/** The standard spelling of a unit: `k/s` for `k rps`. */
+export function standardUnit(written: string): string {
+  const unit = written.replace(/^([kM])\s(?=.*(?:\/|ps$))/i, '$1');
+  return STANDARD.get(unit) ?? unit;
+}
+
+/** Regular expression for all spellings of the units of these kinds. The longest come first. */
+export function unitPattern(...kinds: readonly ReadKind[]): string {
+  const units = kinds.flatMap(unitsOf).filter(Boolean);
+  const others = [...STANDARD].flatMap(([other, unit]) => (units.includes(unit) ? [other] : []));
+  return [...new Set([...units, ...others])].sort((a, b) => b.length - a.length).join('|');
+}
+
+const NUMBER = new RegExp(
+  String.raw`^([+-]?(?:(?:${GROUPED}(?!\d)|\d+)(?:\.\d*)?|\.\d+))(?:[eE]([+-]?\d{1,4}))?\s*(.*)$`,
+);
+/** A duration of several parts, such as `1h30m`, and one of its parts. */
+const SUM = /^(?:\d+(?:\.\d+)? ?[a-zµμ]+ ?){2,}$/;
+const PART = /([\d.]+) ?([a-zµμ]+)/g;
 /** The maximum length of a quantity's text. The limit keeps error messages short. */
 const LONGEST = 60;
 
@@ -185,9 +233,15 @@ export function parseQuantity(
   if (kind === 'bandwidth' && written === 'unlimited') return { ok: true, value: Infinity };
   const match = NUMBER.exec(written);
   if (written.length > LONGEST || match === null) return problem(undefined);
-  const [, digits = '', exponent = '0', unitText = ''] = match;
+  const [, grouped = '', exponent = '0', unitText = ''] = match;
+  const digits = grouped.replaceAll(',', '');
+  const sum = kind === 'duration' || kind === 'time' ? sumOf(written, spec) : undefined;
+  if (sum !== undefined) return sum > spec.max ? problem(spec.tooLarge) : { ok: true, value: sum };
+  if (kind === 'ratio' && grouped !== digits)
+    return problem(`use a decimal point: ${written.replace(',', '.')}`);
   const number = Number(`${digits}e${exponent}`);
-  const unit: Unit | undefined = number === 0 && unitText === '' ? {} : spec.units.get(unitText);
+  const unit: Unit | undefined =
+    number === 0 && unitText === '' ? {} : spec.units.get(standardUnit(unitText));
   if (unit === undefined)
     return problem(unitHint(spec, written.slice(0, -unitText.length || undefined).trim(), unitText));
   const { ten = 0, times = 1, over = 1 } = unit;
@@ -220,42 +274,40 @@ function shown(written: string): string {
 function unitHint(spec: Kind, number: string, unit: string): string {
   if (unit === '') return `${number} needs a unit: ${spec.suggest.map((u) => number + u).join(' or ')}?`;
   if (/^,\d/.test(unit)) return `use a decimal point: ${number}.${unit.slice(1)}`;
-  const sameLetters = [...spec.units.keys()].find((known) => known.toLowerCase() === unit.toLowerCase());
-  const word = SPELLED_OUT.get(unit.toLowerCase());
-  const meant = sameLetters ?? (word !== undefined && spec.units.has(word) ? word : undefined);
-  if (meant !== undefined) return `did you mean ${number}${meant}?`;
+  const meant = meantUnits(unit).filter((each) => spec.units.has(each));
+  if (meant.length > 0) return `did you mean ${meant.map((each) => number + each).join(' or ')}?`;
   const known = [...spec.units.keys()].filter((name) => name !== '' && name !== 'μs');
   return `"${shown(unit)}" is not one of the units ${known.join(', ')}`;
 }
 
-const SPELLED_OUT: ReadonlyMap<string, string> = new Map([
-  ['sec', 's'],
-  ['secs', 's'],
-  ['second', 's'],
-  ['seconds', 's'],
-  ['msec', 'ms'],
-  ['millis', 'ms'],
-  ['milliseconds', 'ms'],
-  ['mins', 'min'],
-  ['minute', 'min'],
-  ['minutes', 'min'],
-  ['hour', 'h'],
-  ['hours', 'h'],
-  ['day', 'd'],
-  ['days', 'd'],
-  ['week', 'w'],
-  ['weeks', 'w'],
-  ['year', 'y'],
-  ['years', 'y'],
-  ['percent', '%'],
-  ['rps', '/s'],
-  ['qps', '/s'],
-  ['/sec', '/s'],
-  ['/second', '/s'],
-  ['per second', '/s'],
-  ['k', 'kB'],
-  ['m', 'MB'],
-  ['g', 'GB'],
-  ['bytes', 'B'],
-  ['mb', 'MB'],
-]);
+/** The units that a misspelled one may stand for. If the case of a letter leaves a doubt, there are two. */
+function meantUnits(unit: string): readonly string[] {
+  const [, letter = '', binary = '', b, perSecond] = /^([kmgtp]?)(i?)(b(?:it)?)?(ps|\/s)?$/i.exec(unit) ?? [];
+  const prefix = binary ? `${letter.toUpperCase()}i` : letter.toUpperCase().replace('K', 'k');
+  if (b !== undefined && perSecond !== undefined) {
+    const [bits, bytes] = [`${prefix}bit/s`, `${prefix}B/s`];
+    if (b.length > 1 || (b === 'b' && (perSecond === 'ps' || /^[A-Z]/.test(letter)))) return [bits];
+    return b === 'B' && perSecond !== 'PS' ? [bytes] : [bytes, bits];
+  }
+  // `Mb` is a megabit, and `m/s` no million a second.
+  if (/^(?:[A-Z]i?b|m\/s)$/.test(unit) || b?.length === 3) return [];
+  if (letter !== '' && perSecond === undefined) return [`${prefix}B`];
+  return [standardUnit(unit.toLowerCase()), standardUnit(unit.replace(/^K/, 'k'))].filter(
+    (each, i, all) => all.indexOf(each) === i,
+  );
+}
+
+/** Adds up a duration such as `1h30m`. Its units must become smaller. */
+function sumOf(written: string, { units, whole }: Kind): number | undefined {
+  if (!SUM.test(written)) return undefined;
+  let sum = 0;
+  let last = Infinity;
+  for (const [, digits, name] of written.matchAll(PART)) {
+    const unit = units.get(standardUnit(name!));
+    const size = Number(`${unit?.times ?? 1}e${unit?.ten ?? 0}`);
+    if (unit === undefined || size >= last) return undefined;
+    sum += Number(digits) * size;
+    last = size;
+  }
+  return whole ? Math.round(sum) : sum;
+}

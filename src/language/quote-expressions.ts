@@ -5,11 +5,15 @@
  * parentheses of calls are therefore replaced by placeholders. They are restored in all values afterwards. Each
  * placeholder is one character long, so the positions in error messages stay exact.
  *
+ * The comma of a quantity such as `1,200/s` is replaced too.
+ *
  * Other YAML tools need such values quoted; `print.ts` does that.
  */
+import { LOOSE_QUANTITY } from './loose-quantity.js';
 
 const MEANINGFUL = [',', ':', '[', ']', '{', '}'];
 const STAND_INS = ['\uE000', '\uE001', '\uE002', '\uE003', '\uE004', '\uE005'];
+const QUANTITIES = new RegExp(LOOSE_QUANTITY, 'g');
 
 export interface Guarded {
   readonly text: string;
@@ -21,14 +25,17 @@ export function guardExpressions(text: string): Guarded {
   const plain: Guarded = { text, restore: (part) => part };
   if (STAND_INS.some((character) => text.includes(character))) return plain;
   const calls = callsIn(text);
-  if (calls.length === 0) return plain;
   let guarded = '';
   let done = 0;
   for (const [from, to] of calls) {
     guarded += text.slice(done, from) + replaceAll(text.slice(from, to), MEANINGFUL, STAND_INS);
     done = to;
   }
-  return { text: guarded + text.slice(done), restore: (part) => replaceAll(part, STAND_INS, MEANINGFUL) };
+  guarded = (guarded + text.slice(done)).replace(QUANTITIES, (each) =>
+    replaceAll(each, MEANINGFUL, STAND_INS),
+  );
+  if (guarded === text) return plain;
+  return { text: guarded, restore: (part) => replaceAll(part, STAND_INS, MEANINGFUL) };
 }
 
 /** Maximum length of a call that spans several lines. */

@@ -14,6 +14,7 @@ import {
   plain,
   type Reported,
   received,
+  reportEmpty,
   shown,
   unknownKey,
 } from './section.js';
@@ -39,8 +40,7 @@ export interface Section<S extends Settings> {
 }
 
 /**
- * Reports unknown keys, missing keys and invalid values. `null` counts as absent, because YAML parses an empty value
- * as `null`.
+ * Reports unknown keys, missing keys and invalid values. `null` counts as absent.
  *
  * @param at the offset at which missing keys are reported
  * @param hints for keys that do not belong here
@@ -74,12 +74,18 @@ export function readSettings<S extends Settings>(
       return given || !setting.optional ? (part(key).complete ?? INVALID) : undefined;
     if (given !== undefined && !isNull(given))
       return readNode(context, given, join(path, key), setting) ?? INVALID;
-    if (!isRequired(setting)) return defaultOf(setting);
+    if (!isRequired(setting))
+      return !setting.repeats && reportEmpty(context, given, join(path, key), expectedOf(setting))
+        ? INVALID
+        : defaultOf(setting);
     const problem = { expected: expectedOf(setting), received: 'nothing', hint: undefined };
     if (given !== undefined || !misspelled.has(key))
       context.reportAt(given?.offset ?? at, join(path, key), problem);
     return INVALID;
   };
+  for (const [key, setting] of Object.entries(settings))
+    if (path !== '' && isRuled(setting) && !isCollection(setting))
+      reportEmpty(context, nodes.get(key), join(path, key));
   const read = Object.entries(settings).flatMap(([key, setting]) =>
     isRuled(setting) ? [] : [[key, readKey(key, setting)] as const],
   );
@@ -88,6 +94,10 @@ export function readSettings<S extends Settings>(
   const complete = valid.length === read.length ? values : undefined;
   return { settings, path, values, complete, misspelled, node: (key) => nodes.get(key), part } as Section<S>;
 }
+
+/** A mapping or a list may be empty, for example because its lines are commented out. */
+const isCollection = ({ schema }: Setting): boolean =>
+  typeof schema === 'object' && (schema.type === 'object' || schema.type === 'array');
 
 const INVALID = Symbol('the problem has been reported');
 

@@ -97,6 +97,22 @@ export function itemsOf(
 
 export const isNull = (node: Node): boolean => node.kind === 'scalar' && node.value === null;
 
+/**
+ * Reports a key after which the value was forgotten. An explicit `null` asks for the default.
+ * @returns whether the value is empty
+ */
+export function reportEmpty(
+  context: ParseContext,
+  node: Node | undefined,
+  path: string,
+  expected = 'a value',
+): boolean {
+  const isEmpty = node?.kind === 'scalar' && node.value === null && node.text === '';
+  if (isEmpty)
+    context.report(node, path, { expected, received: 'nothing', hint: 'write a value, or remove the key' });
+  return isEmpty;
+}
+
 export function unknownKey(
   context: ParseContext,
   entry: Entry,
@@ -106,7 +122,8 @@ export function unknownKey(
   where = ALL_KEYS,
 ): void {
   const meant = nearest(entry.key, known);
-  const hint = entry.key === '<<' ? 'merge keys are not supported; use an alias instead' : instead;
+  const hint =
+    entry.key === '<<' ? 'a merge key takes a mapping or a list of them, as in <<: *name' : instead;
   context.reportAt(entry.keyOffset, join(path, entry.key), {
     expected: someOf(known, where),
     unknown: hint === undefined ? { kind: 'key', name: entry.key } : undefined,

@@ -8,6 +8,7 @@ export { invariant } from '../kernel/invariant.js';
 export type { Json } from '../kernel/json.js';
 export { exp, log } from '../kernel/math.js';
 export { shuffleFront } from '../kernel/random.js';
+export { quantileNamed } from '../kernel/text.js';
 export type { Duration, Instant } from '../kernel/time.js';
 export { MICROSECOND, MILLISECOND, SECOND } from '../kernel/time.js';
 export { leastConnections, peakEwma } from './balancing/least.js';

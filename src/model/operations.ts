@@ -43,3 +43,6 @@ export class OperationKinds {
     return [...new Set([...accepted, ...[...this.declared.keys()].filter((f) => this.isIn(accepted, f))])];
   }
 }
+
+/** The maximum depth of nested calls, which stops endless recursion. The call of a client has the depth 0. */
+export const CALL_DEPTH_MAX = 100;

@@ -113,7 +113,7 @@ function variationOf(distribution: Distribution, samples: number): number {
   if (Number.isFinite(variance)) return Math.sqrt(variance) / mean;
   const length = Math.min(samples, QUANTILES_MAX);
   const values = Array.from({ length }, (_, i) => quantile((i + 0.5) / length));
-  return variationOf({ kind: 'empirical', values }, samples);
+  return variationOf({ kind: 'empirical', values, interpolate: true }, samples);
 }
 
 function moveShares<S extends Share>(ways: readonly S[], step: string, position: Position): readonly S[] {

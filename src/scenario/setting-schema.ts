@@ -1,23 +1,21 @@
 /** Builds the JSON Schema of a setting: of a key, or of the parameter of a model. */
 import { LARGE_NUMBER } from '../language/large-number.js';
 import type { OwnKeywords } from '../language/outside.js';
-import type { ReadKind } from '../language/quantity.js';
+import { type ReadKind, unitPattern } from '../language/quantity.js';
 import { countRange, isRequired, type Schema, type Setting, type Settings } from '../language/setting.js';
 import type { StructuredSpec } from '../model/structured.js';
 import { EXPRESSION_KINDS } from './expression/meanings.js';
 import { byName, GROUP_NAME, listOf, ref } from './keys/shared.js';
 
-const UNIT_PATTERN: Readonly<Record<ReadKind, string>> = {
-  time: '^\\s*[+-]?[0-9.]+(e[+-]?[0-9]+)?\\s*(ns|us|µs|μs|ms|s|m|min|h|d|w|y)?\\s*$',
-  duration: '^\\s*[+-]?[0-9.]+(e[+-]?[0-9]+)?\\s*(ns|us|µs|μs|ms|s|m|min|h|d)?\\s*$',
-  ratio: '^\\s*[+-]?[0-9.]+(e[+-]?[0-9]+)?\\s*(%|ppm)?\\s*$',
-  rate: '^\\s*[0-9.]+(e[+-]?[0-9]+)?\\s*([kM]?/s|/ms|/min|/m|/h)?\\s*$',
-  size: '^\\s*[0-9.]+(e[+-]?[0-9]+)?\\s*([kKMGT]?B|[KMGT]iB)?\\s*$',
-  bandwidth: '^\\s*(unlimited|[0-9.]+(e[+-]?[0-9]+)?\\s*([kKMGT]?B/s|[KMGT]iB/s|[kMG]?bit/s|[kMG]bps)?)\\s*$',
-};
-
 /** Regular expression for quantities, for editors. */
-export const quantityPattern = (kind: ReadKind): string => UNIT_PATTERN[kind];
+export function quantityPattern(kind: ReadKind): string {
+  const isTime = kind === 'time' || kind === 'duration';
+  const sign = isTime || kind === 'ratio' ? '[+-]?' : '';
+  const one = `[0-9.][0-9.,]*([eE][+-]?[0-9]+)?${kind === 'rate' ? '([kM] )?' : ''}\\s*`;
+  const unit = `(${unitPattern(kind)})`;
+  const quantity = isTime ? `(${one}${unit} ?)+|${one}` : `${one}${unit}?`;
+  return `^\\s*${sign}(${kind === 'bandwidth' ? 'unlimited|' : ''}${quantity})\\s*$`;
+}
 
 /** The schema of a mapping that allows only these keys. */
 export function mappingSchema(

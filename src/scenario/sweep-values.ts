@@ -13,6 +13,7 @@
 import { pow } from '../kernel/math.js';
 import { fail, ok } from '../language/expression.js';
 import { expandSuffix } from '../language/large-number.js';
+import { withPlainQuantities } from '../language/loose-quantity.js';
 import type { Read } from '../language/problem.js';
 import { parseQuantity, type QuantityKind } from '../language/quantity.js';
 import { type AmountKind, amountKindAt, amountText, readAmountRange, roundedWithin } from './swept-amount.js';
@@ -37,13 +38,16 @@ export function parseValues(text: string, path = ''): Read<readonly string[]> {
   const values: string[] = [];
   for (const { text: part, offset } of partsOf(text)) {
     if (part === '') return fail({ offset }, 'a value', 'nothing');
-    const expanded = expand(part, offset, path);
+    const expanded = expand(part.includes('..') ? withPlainRanges(part) : part, offset, path);
     if (!expanded.ok) return expanded;
     for (const value of expanded.value) if (!values.includes(value)) values.push(value);
     if (values.length > MOST_VALUES) return fail({ offset }, `at most ${MOST_VALUES} values`, 'more');
   }
   return ok(values);
 }
+
+/** Rewrites the ends of a range, as in `5 ms..1m30s`, as digits and a unit. */
+export const withPlainRanges = (text: string): string => text.split('..').map(withPlainQuantities).join('..');
 
 interface Part {
   readonly text: string;

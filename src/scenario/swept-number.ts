@@ -6,6 +6,7 @@
  *     sticky, random                      not numeric
  */
 import { expandSuffix } from '../language/large-number.js';
+import { withPlainQuantities } from '../language/loose-quantity.js';
 import { parseQuantity, type QuantityKind } from '../language/quantity.js';
 import { type AmountKind, amountKindAt, readAmount } from './swept-amount.js';
 
@@ -38,7 +39,8 @@ const NUMBER =
   /(?<![\w./-])[+-]?(?:\d+(?:\.\d+)?|\.\d+)(?:e[+-]?\d+)?(?:[A-Za-zµμ%]*(?:\/[A-Za-z]+)?)(?![\w./])/g;
 
 /** `path` identifies amounts of CPU and memory. */
-export function sweptNumbers(values: readonly string[], path = ''): SweptNumbers {
+export function sweptNumbers(written: readonly string[], path = ''): SweptNumbers {
+  const values = written.map(withPlainQuantities);
   const notNumeric: SweptNumbers = { unit: null, numbers: values.map(() => null) };
   const found = values.map((text) => text.match(NUMBER) ?? []);
   const skeletons = new Set(values.map((text) => text.replace(NUMBER, '#').replace(/\s+/g, '')));

@@ -9,10 +9,11 @@
  */
 import { fail, ok } from '../language/expression.js';
 import { expandSuffix } from '../language/large-number.js';
+import { withPlainQuantities } from '../language/loose-quantity.js';
 import type { Read } from '../language/problem.js';
 import { parseQuantity, type QuantityKind } from '../language/quantity.js';
 import { precedesSampleSize } from '../language/sample.js';
-import { FROM, NUMBER, rangeOf, written } from './sweep-values.js';
+import { FROM, NUMBER, rangeOf, withPlainRanges, written } from './sweep-values.js';
 import { type AmountKind, amountKindAt, amountText, readAmount } from './swept-amount.js';
 
 /** A number to vary within a setting, and its range. */
@@ -73,7 +74,7 @@ export function parseVary(text: string, current: (path: string) => Current): Rea
       ? around(path, present)
       : fail({ offset: 0 }, 'the full path of a setting', path, `did you mean ${meant}?`);
   }
-  const given = text.slice(equals + 1);
+  const given = withPlainRanges(text.slice(equals + 1));
   const match = RANGE.exec(given);
   const at = { offset: equals + 1 + (match?.index ?? 0) };
   if (match === null) return fail(at, 'a range such as 1..20 or 100/s..2000/s', given.trim());
@@ -115,18 +116,18 @@ export interface NumberIn extends Pick<Varied, 'before' | 'after'> {
 
 /** Returns the numbers in a value, except for sample sizes and digits in names such as `db/1`, `p99` and `got@16`. */
 export const numbersIn = (value: string): readonly NumberIn[] =>
-  [...value.matchAll(ONE)]
-    .map(({ 1: digits = '', 2: unit = '', index }) => ({
+  [...withPlainQuantities(value).matchAll(ONE)]
+    .map(({ 1: digits = '', 2: unit = '', index, input }) => ({
       number: Number(digits),
       unit,
-      before: value.slice(0, index),
-      after: value.slice(index + digits.length),
+      before: input.slice(0, index),
+      after: input.slice(index + digits.length),
     }))
     .filter(({ before }) => !precedesSampleSize(before));
 
 /** The value with all its quantities of this kind multiplied by a factor. Daily users count as a rate. */
 export const scaled = (value: string, kind: QuantityKind, factor: number): string =>
-  value
+  withPlainQuantities(value)
     .replace(ONE, (text, digits: string, unit: string) =>
       unit !== '' && parseQuantity(kind, text).ok ? `${written(factor * Number(digits))}${unit}` : text,
     )
@@ -159,7 +160,7 @@ function around(path: string, { text: present, min = 1, max = Infinity }: Curren
     );
   }
   const [before, after] = place;
-  const number = present.slice(before.length, present.length - after.length);
+  const number = withPlainQuantities(present).slice(before.length, -after.length || undefined);
   const amount = amountKindAt(path);
   const read = amount && readAmount(amount, number);
   const [, digits = '', unit = ''] =

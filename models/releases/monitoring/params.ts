@@ -33,7 +33,7 @@ export interface Alert {
   readonly pending: Duration;
 }
 
-const CONDITION = /^([\w.-]+)\(\s*([\w-]+)(?:\.([\w-]+))?\s*\)\s*([<>])\s*([^\s=]\S*)$/;
+const CONDITION = /^([\w.-]+)\(\s*([\w-]+)(?:\.([\w-]+))?\s*\)\s*([<>])\s*([^\s=]\S*(?: \S+)?)$/;
 const EXAMPLES =
   'a condition such as burn-rate(api) > 14.4, error-rate(api) > 1%, p99(api) > 500ms, lag(worker) > 1min or up(api) < 1';
 

@@ -1,5 +1,5 @@
 /** The metrics that alerts and gates can read, and how their conditions are written. */
-import { type Duration, FIRST_VERSION, type Given, SECOND } from '../../../src/model/index.js';
+import { type Duration, FIRST_VERSION, type Given, quantileNamed, SECOND } from '../../../src/model/index.js';
 
 /** How long samples are kept, and therefore the longest window. */
 export const RETENTION = 72 * 3600 * SECOND;
@@ -43,8 +43,6 @@ export type Query = {
 export const historyWindowOf = ({ metric, version, window }: Omit<Query, 'group'>): Duration =>
   metric === 'restarts' || metric === 'memory' || (version ?? FIRST_VERSION) !== FIRST_VERSION ? 0 : window;
 
-const QUANTILE = /^p\d\d(\.\d+)?$/;
-
 /** The gauges of the built-in models. */
 const WAITING = ['lag', 'backlog'];
 
@@ -55,7 +53,8 @@ export function readMetric<Name extends string>(
   group: string,
   plain: readonly Name[],
 ) {
-  if (QUANTILE.test(name)) return { quantile: Number(`${name.slice(1)}e-2`) };
+  const quantile = quantileNamed(name);
+  if (quantile !== undefined) return { quantile };
   if (name === 'memory' && given.group(group).memory === undefined)
     given.fail('a group whose memory is stated', `add runtime: { memory: { base: 128Mi } } to ${group}`);
   const known = plain.find((each) => each === name);

@@ -39,7 +39,7 @@ export type Condition = 'no alerts' | Comparison | { readonly requestsMin: numbe
 
 const MINIMUM = /^requests\s*(>=?)\s*(.+)$/;
 const COMPARISON = /^(([\w.-]+)(?:\(\s*([\w-]+)\s*\))?)\s*(<=?)\s*(.+)$/;
-const RELATIVE = /^(?:(\d+(?:\.\d+)?)\s*[x×*]\s*)?baseline(?:\s*\+\s*(\S+))?$/;
+const RELATIVE = /^(?:(\d+(?:\.\d+)?)\s*[x×*]\s*)?baseline(?:\s*\+\s*(\S+(?: \S+)?))?$/;
 const EXAMPLES =
   'a condition such as error-rate < 1%, p99 < 1.2 x baseline, error-rate < baseline + 0.5%, restarts < 1, memory < 400Mi, lag < 30s, requests >= 200 or no alerts';
 

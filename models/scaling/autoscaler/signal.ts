@@ -1,5 +1,7 @@
 /** The metrics on which an autoscaler can scale, and their targets. */
+
 import type { Given, ScopeGroup } from '../../../src/model/index.js';
+import { quantileNamed } from '../../../src/model/index.js';
 
 export type Unit = 'ratio' | 'rate' | 'count' | 'duration';
 
@@ -102,7 +104,7 @@ function unitOfMemory(given: Given, { name, memory }: ScopeGroup, part: string |
 
 function statisticOf(name: string): Signal['statistic'] {
   if (name === 'mean' || name === 'max') return name === 'max' ? 1 : name;
-  return /^p\d\d(\.\d+)?$/.test(name) ? Number(name.slice(1)) / 100 : undefined;
+  return quantileNamed(name);
 }
 
 function resourceOf(

@@ -3,6 +3,7 @@
  *
  * Uses Jepsen's names and meanings of fields.
  */
+import { listed } from '../../kernel/text.js';
 import type { HistoryEvent, Json } from './history.js';
 import { type HistoryProblem, PROBLEMS_MAX } from './problem.js';
 import { readProcesses } from './processes.js';
@@ -41,6 +42,9 @@ const KNOWN: ReadonlySet<string> = new Set([
   ...TIME_UNITS.map((unit) => `time_${unit}`),
 ]);
 
+/** The operations of a lock have no value. */
+const VALUELESS: ReadonlySet<Json | undefined> = new Set(['acquire', 'release']);
+
 /** Collects records in order, and converts them to events. */
 export interface EventCollector {
   add(fields: Fields, line: number): void;
@@ -68,6 +72,7 @@ export function createEventCollector(unit?: TimeUnit): EventCollector {
     },
     finish(tuples) {
       const read = toEvents(drafts, addProblem);
+      reportMissingValues(drafts, addProblem);
       problems.sort((a, b) => (a.line ?? 0) - (b.line ?? 0) || (a.column ?? 0) - (b.column ?? 0));
       const times = readTimes(read.times, unit);
       const timed = read.events.map((event, at) => ({ ...event, time: times.at[at]! }));
@@ -146,6 +151,23 @@ function toEvents(drafts: readonly Draft[], addProblem: (problem: HistoryProblem
     });
   }
   return { events, times, notes: processes.notes };
+}
+
+/** Without any value, every read would return null, and most checks would pass. */
+function reportMissingValues(drafts: readonly Draft[], addProblem: (problem: HistoryProblem) => void): void {
+  const first = drafts.find(({ fields }) => !VALUELESS.has(fields.f) && fields.process !== 'nemesis');
+  if (
+    first === undefined ||
+    drafts.some(({ fields }) => fields.value !== undefined && fields.process !== 'nemesis')
+  )
+    return;
+  const others = Object.keys(first.fields).filter((name) => !KNOWN.has(name));
+  addProblem({
+    line: first.line,
+    expected: 'events with the field value',
+    received: 'no event with a value',
+    hint: others.length === 0 ? '' : `if ${listed(others, 5, 'or')} holds the values, rename it to value`,
+  });
 }
 
 function extraOf(fields: Fields): Readonly<Record<string, Json>> | undefined {

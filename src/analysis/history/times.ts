@@ -5,6 +5,7 @@
  * If the unit is not stated, it is inferred. A Unix timestamp and its unit can be recognised by their magnitude.
  * Times since the start of a test are assumed to be nanoseconds, as in Jepsen, or seconds if they are fractional.
  */
+import { dateOf } from '../../language/table/times.js';
 import { formatDuration } from '../format.js';
 import type { HistoryEvent, Json } from './history.js';
 
@@ -44,17 +45,14 @@ export function timeIn(fields: { readonly [name: string]: Json }): RawTime | 'no
   if (typeof time === 'number') return { value: time, ...unit };
   if (typeof time !== 'string') return undefined;
   if (/^-?\d+(\.\d+)?$/.test(time)) return { value: Number(time), digits: time, ...unit };
-  return dateOf(time);
+  return instantOf(time);
 }
 
 /** Parses `2026-12-18T17:35:24.123456Z`, or with an offset. Without a zone the time is ambiguous. */
-function dateOf(text: string): RawTime | undefined {
-  const match = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,](\d{1,9})\d*)?(Z|[+-]\d\d:?\d\d)$/.exec(text);
-  if (match === null) return undefined;
-  const [, day, clock, fraction = '', zone = 'Z'] = match;
-  const seconds = Date.parse(`${day}T${clock}${zone.replace(/^(.\d\d)(\d\d)$/, '$1:$2')}`) / 1000;
-  if (!(seconds >= 0)) return undefined;
-  return { value: seconds * 1e9, digits: `${seconds}${fraction.padEnd(9, '0')}`, unit: 'ns' };
+function instantOf(text: string): RawTime | undefined {
+  const { seconds = -1, nanoseconds, hasZone } = dateOf(text) ?? {};
+  if (!hasZone || seconds < 0) return undefined;
+  return { value: seconds * 1e9, digits: `${seconds}${String(nanoseconds).padStart(9, '0')}`, unit: 'ns' };
 }
 
 /** The range of plausible Unix timestamps in seconds, from 2008 to 2036. */

@@ -1,10 +1,8 @@
 /** Says why `sweep --resume` has nothing to continue from. Each version, scenario and set of options has a folder of its own. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { readText } from '../files/read.js';
+import { BYTES_MAX, readText } from '../files/read.js';
 import { version } from '../files/version.js';
-
-const RESULT_BYTES_MAX = 2 ** 28;
 
 /** @param own the file of this sweep's points, which has none */
 export function whyNotResumed(own: string): string {
@@ -25,7 +23,7 @@ export function whyNotResumed(own: string): string {
 /** The version that wrote a sweep. It is unknown if the sweep was killed before it had a result. */
 function writerOf(folder: string): string | undefined {
   try {
-    return JSON.parse(readText(join(folder, 'result.json'), RESULT_BYTES_MAX)).version;
+    return JSON.parse(readText(join(folder, 'result.json'), BYTES_MAX.result)).version;
   } catch {
     return undefined;
   }

@@ -1,5 +1,7 @@
 /** Parsers for option values such as numbers, shares, durations and shard numbers. */
+
 import { Option } from 'commander';
+import { expandSuffix } from '../../language/large-number.js';
 import { parseQuantity } from '../../language/quantity.js';
 import { didYouMean } from '../../language/suggest.js';
 import { UsageError } from './exit.js';
@@ -14,7 +16,7 @@ export function share(
 ): Option {
   const [name] = flags.split(' ');
   return new Option(flags, description).argParser((text) => {
-    const percent = /^(\d+(?:\.\d+)?|\.\d+)%$/.exec(text)?.[1];
+    const percent = /^(\d+(?:\.\d+)?|\.\d+) ?%$/.exec(text)?.[1];
     const value = percent === undefined ? Number(text === '' ? Number.NaN : text) : Number(`${percent}e-2`);
     if (value > above && (value < below || (allowsUpper && value === below))) return value;
     throw new UsageError(`${name} takes a share between ${above * 100}% and ${below * 100}%, not "${text}"`);
@@ -90,10 +92,8 @@ export const wholeNumber =
     readNumber(`${option} takes`, text, { min, max, whole: true });
 
 /** Expands the suffixes of counts: `10k` becomes `10000`, and `1M` becomes `1000000`. Other text is unchanged. */
-export function expandCount(text: string): string {
-  const [, digits, suffix] = /^(\d+(?:\.\d+)?)([kM])$/.exec(text) ?? [];
-  return digits === undefined ? text : String(Number(`${digits}e${suffix === 'k' ? 3 : 6}`));
-}
+export const expandCount = (text: string): string => String(expandSuffix(text));
+
 /** Parses a number. `takes` is the start of the error message. */
 export function readNumber(
   takes: string,

@@ -128,7 +128,7 @@ export function createTimeNotice({
   };
 }
 
-const LONG_RUN_MS = 3_600_000;
+export const LONG_RUN_MS = 3_600_000;
 
 /** Says so if the first run would take more than an hour. That is more often a mistyped value than an intention. */
 export function longRunNotice(wholeMs: number, clock: RunClock): string | undefined {

@@ -1,11 +1,25 @@
 /** Reads files named by users, with errors that say what to do. */
-import { existsSync, readdirSync, readFileSync, type Stats, statSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readdirSync, readSync, type Stats, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { UsageError } from '../../kernel/thrown.js';
 import { checkReadable } from './confinement.js';
 
-/** Reads a text file of at most `limit` bytes. */
-export const readText = (path: string, limit: number): string => readBytes(path, limit).toString('utf8');
+const MIB = 2 ** 20;
+
+/** The largest files that are read whole. */
+export const BYTES_MAX = { data: 64 * MIB, keys: 200 * MIB, history: 128 * MIB, result: 256 * MIB } as const;
+
+/** Reads a text file or a stream of at most `limit` bytes. `advice` says what to do with a larger one. */
+export function readText(path: string, limit: number, advice?: string): string {
+  const bytes = readBytes(path, limit, advice);
+  try {
+    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+  } catch {
+    throw new UsageError(
+      `${path}: the file is not UTF-8 text; if it is in UTF-16 or Latin-1, save it as UTF-8`,
+    );
+  }
+}
 
 /** Returns the status of a file. Throws {@link UsageError} if the file is missing or is a folder. */
 export function statOf(path: string): Stats {
@@ -19,17 +33,34 @@ export function statOf(path: string): Stats {
   }
 }
 
-/** Reads a file of at most `limit` bytes. */
-export function readBytes(path: string, limit: number): Buffer {
-  const bytes = statOf(path).size;
-  if (bytes > limit) {
-    throw new UsageError(`${path}: ${megabytes(bytes)} is too large; the limit is ${megabytes(limit)}`);
-  }
+function readBytes(path: string, limit: number, advice: string | undefined): Buffer {
+  const tooLarge = (what: string) =>
+    new UsageError(
+      `${path}: ${what} is too large; the limit is ${megabytes(limit)}${advice ? `. ${advice}` : ''}`,
+    );
+  const { size } = statOf(path);
+  if (size > limit) throw tooLarge(megabytes(size));
+  let file: number | undefined;
   try {
-    return readFileSync(path);
+    file = openSync(path, 'r');
+    // A stream has no size. The system provides only the pages that are filled.
+    const buffer = Buffer.allocUnsafe((size || limit) + 1);
+    const length = fill(file, buffer);
+    if (length <= limit) return buffer.subarray(0, length);
   } catch (error) {
     throw new UsageError(`${path}: ${reason(error)}`);
+  } finally {
+    if (file !== undefined) closeSync(file);
   }
+  throw tooLarge('the stream');
+}
+
+/** Reads until the buffer is full or the file ends, because a pipe may return fewer bytes. Returns the number of bytes. */
+export function fill(file: number, buffer: Buffer): number {
+  let length = 0;
+  for (let more = 1; more > 0 && length < buffer.length; length += more)
+    more = readSync(file, buffer, length, buffer.length - length, null);
+  return length;
 }
 
 /** Describes a file system error in plain words. */

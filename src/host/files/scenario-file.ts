@@ -1,13 +1,13 @@
 /** Loads a scenario file together with the models it names: built-in ones, and files such as `./model.js`. */
 
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { CST, Lexer } from 'yaml';
 import { chartNames } from '../../../reports/charts/index.js';
 import { invariant } from '../../kernel/invariant.js';
 import { UsageError } from '../../kernel/thrown.js';
-import { readDocument } from '../../language/document.js';
+import { LARGEST_FILE, readDocument } from '../../language/document.js';
 import { excerptOf } from '../../language/keys/trace.js';
 import type { Problem } from '../../language/problem.js';
 import { withHuntDefaults } from '../../scenario/defaults/apply.js';
@@ -22,15 +22,9 @@ import type { Decompressors } from './decompress.js';
 import { problemOfFamily } from './family-problems.js';
 import { importPathFrom, type LoadedModels, loadModels } from './model-files.js';
 import { readListing } from './program-files.js';
-import { readText } from './read.js';
+import { BYTES_MAX, readText } from './read.js';
 import { readKeys } from './trace-file.js';
 import { printNoEffect } from './warnings.js';
-
-/** The maximum size of a scenario file. The parser has the same limit; checking it here avoids reading a huge file. */
-const MAX_SCENARIO_BYTES = 2 ** 20;
-
-/** Limit for data files of a scenario, such as arrival traces. */
-const MAX_DATA_BYTES = 64 * 2 ** 20;
 
 /** The errors of a scenario file, formatted as a message and as data. */
 export class ScenarioError extends UsageError {
@@ -60,7 +54,7 @@ export const openForHunt = (file: string): ScenarioFile =>
 export const openForTest = (file: string): ScenarioFile => open(file, parseScenario);
 
 function open(file: string, read: typeof parseScenario): ScenarioFile {
-  const text = readText(file, MAX_SCENARIO_BYTES);
+  const text = readText(file, LARGEST_FILE);
   const data = new Map<string, string | undefined>();
   const own = new Map<string, string>();
   const known = new Map<string, Pick<LoadedModels, 'models' | 'families'>>();
@@ -144,8 +138,7 @@ function readData(
   const absolute = resolve(folder, path);
   const excerpt = excerptOf(absolute);
   if (excerpt !== undefined) return isFile(excerpt.path) ? readKeys(excerpt, decompressors) : undefined;
-  const readable = isFile(absolute) && statSync(absolute).size <= MAX_DATA_BYTES;
-  return readable ? readFileSync(absolute, 'utf8') : undefined;
+  return isFile(absolute) ? readText(absolute, BYTES_MAX.data) : undefined;
 }
 
 const isFile = (path: string): boolean => exists(path) && statSync(path).isFile();

@@ -1,13 +1,13 @@
 /** Opens cache traces, compressed or not, for `foretell cache` and for `keys: trace(…)`. */
 
-import { closeSync, openSync, readSync } from 'node:fs';
+import { closeSync, openSync } from 'node:fs';
 import { UsageError } from '../../kernel/thrown.js';
 import { type Excerpt, packKeys } from '../../language/keys/trace.js';
 import type { Stated } from '../traces/columns.js';
 import { KeyNumbers } from '../traces/key-numbers.js';
 import { readTrace, type Trace } from '../traces/trace.js';
 import type { Decompressors } from './decompress.js';
-import { reason } from './read.js';
+import { fill, reason } from './read.js';
 
 const CHUNK_BYTES = 2 ** 16;
 
@@ -15,8 +15,8 @@ interface Opening extends Stated {
   readonly decompressors: Decompressors | undefined;
   /** The hint to show if the columns cannot be detected. */
   readonly hint: string;
-  /** If given, this map is filled with the original UTF-8 bytes of every key that is hashed to a number. */
-  readonly texts?: Map<number, Uint8Array>;
+  /** If given, this map is filled with the text of every key that is hashed to a number. */
+  readonly texts?: Map<number, string>;
   /** Called with the number of the file's bytes that were read so far. */
   readonly onRead?: (bytes: number) => void;
 }
@@ -30,9 +30,8 @@ export function readKeys(
   { path, requests, column }: Excerpt,
   decompressors: Decompressors | undefined,
 ): string {
-  const texts = new Map<number, Uint8Array>();
-  const utf8 = new TextDecoder();
-  const nameOf = (key: number) => (texts.has(key) ? utf8.decode(texts.get(key)) : String(key));
+  const texts = new Map<number, string>();
+  const nameOf = (key: number) => texts.get(key) ?? String(key);
   const trace = openTrace(path, {
     texts,
     columns: column === 0 ? undefined : { key: [column] },
@@ -72,12 +71,4 @@ function* contentOf(path: string, { decompressors, onRead }: Opening): Generator
   } finally {
     if (file !== 0) closeSync(file);
   }
-}
-
-/** Reads until the buffer is full or the file ends, because a pipe may return fewer bytes. Returns the number of bytes. */
-function fill(file: number, buffer: Buffer): number {
-  let length = 0;
-  for (let more = 1; more > 0 && length < buffer.length; length += more)
-    more = readSync(file, buffer, length, buffer.length - length, null);
-  return length;
 }

@@ -1,5 +1,7 @@
 /** Detects the meaning of a text trace's columns from its first lines. */
-import { BrokenTrace, type Format } from './requests.js';
+import { linesOf } from '../../language/table/lines.js';
+import { keyOf, type Layout, layoutOf } from '../../language/table/table.js';
+import { BrokenTrace, type Format, shown } from './requests.js';
 
 /** The header names for each role, in lower case and without separators. If several match, the earlier name is used. */
 const NAMES = {
@@ -24,15 +26,11 @@ export interface Stated {
   readonly columns?: Columns | undefined;
 }
 
-export interface Layout {
+export interface TraceLayout extends Layout {
   readonly format: Format;
   readonly columns: Columns;
-  /** The field separator, or an empty string if each line consists of just a key. */
-  readonly separator: string;
-  /** Fields in each line. */
-  readonly fields: number;
-  /** Lines before the first request. */
-  readonly skip: number;
+  /** Set if each line is a key, whichever quotes and separators it has. */
+  readonly isRaw?: true;
 }
 
 /** The columns of github.com/twitter/cache-trace: timestamp, key, key size, value size, client, operation, TTL. */
@@ -43,48 +41,39 @@ const TWITTER_FIELDS = 7;
  * Detects the layout from `head`, the start of the text. Throws {@link BrokenTrace} with `hint` if the key's column
  * cannot be determined.
  */
-export function layoutOf(head: string, stated: Stated, hint: string): Layout {
+export function traceLayoutOf(head: string, stated: Stated, hint: string): TraceLayout {
   if (stated.format === 'keys')
-    return { format: 'keys', columns: { key: [1] }, separator: '', fields: 1, skip: 0 };
-  const lines = head.split('\n');
-  const first = lines.findIndex((line) => /^\s*[^#\s]/.test(line));
-  const line = lines[first] ?? '';
-  const spaced = stated.columns !== undefined || /^ *([\d.]+|time\w*) +\S/i.test(line);
-  const separator = [...'\t,;'].find((each) => line.includes(each)) ?? (spaced ? ' ' : '');
-  const split = (text: string) =>
-    separator === ''
-      ? [text]
-      : separator === ' '
-        ? unquoted(text).trim().split(/ +/)
-        : unquoted(text).split(separator);
-  const fields = split(line);
-  // libCacheSim writes its header as a comment.
-  const comment = split(lines[first - 1]?.replace('#', '') ?? '');
-  const header = named(fields) ?? (comment.length === fields.length ? named(comment) : undefined);
+    return { ...layoutOf([], () => false), format: 'keys', columns: { key: [1] }, width: 1, isRaw: true };
+  const lines = linesOf(head);
+  const line = lines.find((each) => /^\s*[^#\s]/.test(each)) ?? '';
+  const isSpaced = stated.columns !== undefined || /^ *([\d.]+|time\w*) +\S/i.test(line);
+  const isHeader = (titles: readonly string[]): boolean =>
+    named(titles) !== undefined || hasWords(titles, stated.columns);
+  const layout = layoutOf(lines, isHeader, isSpaced ? ' ' : '');
+  const fields = layout.first.slice(0, layout.width);
+  const header = layout.titles && named(layout.titles);
   const twitter = stated.format === 'twitter' || (fields.length === TWITTER_FIELDS && header === undefined);
   const columns = stated.columns ?? (twitter ? TWITTER : (header ?? inOrder(fields)));
-  const { time = [], size = [] } = columns;
-  const hasWords = [...time, ...size].some((column) => /^\s*[a-z]/i.test(fields[column - 1] ?? ''));
-  if (columns.key === undefined || (hasWords && header === undefined && stated.columns === undefined))
+  if (columns.key === undefined || (layout.titles === undefined && hasWords(fields, columns)))
     throw new BrokenTrace(
-      `expected time,key,size,operation or a header with "key", found "${line.trim().slice(0, 60)}"; ${hint}`,
+      `expected time,key,size,operation or a header with "key", found ${shown(line.trim())}; ${hint}`,
     );
   return {
-    format: columns === TWITTER ? 'twitter' : fields.length === 1 ? 'keys' : 'csv',
+    ...layout,
+    format: columns === TWITTER ? 'twitter' : fields.length <= 1 ? 'keys' : 'csv',
     columns,
-    separator,
-    fields: Math.max(fields.length, ...Object.values(columns).flat()),
-    skip: first < 0 ? lines.length : first + Number(hasWords || named(fields) !== undefined),
+    width: Math.max(fields.length, ...Object.values(columns).flat()),
+    hasComments: columns.key[0] !== 1,
   };
 }
 
-/** Removes the quotes around fields, and replaces separators inside quoted fields with underscores. */
-const unquoted = (line: string): string =>
-  line.replace(/(?<=^|[\t,; ])"(?:[^"]|"")*"/g, (field) => field.replace(/["\t,; ]/g, '_').slice(1, -1));
+/** Whether a row has words where numbers belong. */
+const hasWords = (fields: readonly string[], { time = [], size = [] }: Columns = {}): boolean =>
+  [...time, ...size].some((column) => /^[a-z]/i.test(fields[column - 1] ?? ''));
 
 /** The columns of a header; `undefined` if the fields are not a header. */
 function named(fields: readonly string[]): Columns | undefined {
-  const names = fields.map((field) => field.toLowerCase().replace(/[\s_-]/g, ''));
+  const names = fields.map(keyOf);
   if (names.some((name) => /^\d/.test(name))) return undefined;
   const columns: Partial<Record<Role, number[]>> = {};
   for (const role of ROLES) {
@@ -100,7 +89,7 @@ function named(fields: readonly string[]): Columns | undefined {
  * operation.
  */
 function inOrder({ length }: readonly string[]): Columns {
-  if (length === 1) return { key: [1] };
+  if (length <= 1) return { key: [1] };
   return length > 4 ? {} : Object.fromEntries(ROLES.slice(0, length).map((role, i) => [role, [i + 1]]));
 }
 

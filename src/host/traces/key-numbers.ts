@@ -10,15 +10,15 @@ import { KeyMap, mix } from './key-map.js';
 export const CHECKED_MAX = 6_000_000;
 
 const HIGH_BITS = 2 ** 21 - 1;
-const ZERO = 48;
+const WHOLE = /^(?:0|[1-9]\d*)$/;
 
 export class KeyNumbers {
   /** Whether a new key arrived after the table was full. */
   overflowed = false;
   private readonly checks = new KeyMap(1);
 
-  /** @param texts if given, is filled with the original bytes of every hashed key */
-  constructor(private readonly texts?: Map<number, Uint8Array>) {}
+  /** @param texts if given, is filled with the text of every hashed key */
+  constructor(private readonly texts?: Map<number, string>) {}
 
   /**
    * Converts a 64-bit id, given as two unsigned halves. The hash and `high` together determine `low`, so distinct ids
@@ -30,23 +30,23 @@ export class KeyNumbers {
     return this.ofHash(first, mix(first + high), high);
   }
 
-  /** Converts a key that is text. `007` and `7` are different keys. */
-  ofText(bytes: Uint8Array, from: number, to: number): number {
-    const whole = bytes[from] === ZERO && to > from + 1 ? NaN : digitsOf(bytes, from, to);
+  /** Converts a key that is text, with one character for each byte. `007` and `7` are different keys. */
+  ofText(text: string): number {
+    const whole = WHOLE.test(text) ? Number(text) : NaN;
     if (whole <= Number.MAX_SAFE_INTEGER) return whole;
     let a = 0;
-    let b = to - from;
+    let b = text.length;
     let c = 0;
     // Each round permutes the 96 bits of state. The last round only mixes, and reads no input bytes.
-    for (let at = from; at < to + 4; at += 4) {
+    for (let at = 0; at < text.length + 4; at += 4) {
       let word = 0;
-      for (let i = at; i < at + 4 && i < to; i++) word = (word << 8) | bytes[i]!;
+      for (let i = at; i < at + 4 && i < text.length; i++) word = (word << 8) | text.charCodeAt(i);
       a = mix((a ^ word) + c);
       b = mix(b + a);
       c = mix(c ^ b);
     }
     const key = this.ofHash(a, b, c);
-    if (this.texts?.has(key) === false) this.texts.set(key, Uint8Array.from(bytes.subarray(from, to)));
+    if (this.texts?.has(key) === false) this.texts.set(key, Buffer.from(text, 'latin1').toString());
     return key;
   }
 
@@ -64,15 +64,4 @@ export class KeyNumbers {
       return key;
     }
   }
-}
-
-/** The value of one or more decimal digits; `NaN` for anything else. */
-export function digitsOf(bytes: Uint8Array, from: number, to: number): number {
-  let value = from < to ? 0 : NaN;
-  for (let at = from; at < to; at++) {
-    const digit = bytes[at]! - ZERO;
-    if (digit < 0 || digit > 9) return NaN;
-    value = value * 10 + digit;
-  }
-  return value;
 }

@@ -4,22 +4,37 @@
  */
 import type { KeyNumbers } from './key-numbers.js';
 import type { Parser } from './parser.js';
-import { BrokenTrace, type Requests } from './requests.js';
+import { BATCH, BrokenTrace, type Requests } from './requests.js';
 
-export const RECORD_BYTES = 24;
+const RECORD_BYTES = 24;
 
 export class OracleParser implements Parser {
   readonly format = 'oracleGeneral';
   readonly columns = { time: [1], key: [2], size: [3] };
   done = 0;
+  private rest: Uint8Array = new Uint8Array(0);
   private readonly numbers: KeyNumbers;
 
   constructor(numbers: KeyNumbers) {
     this.numbers = numbers;
   }
 
-  parse(bytes: Uint8Array, at: number, into: Requests): number {
-    if (at + RECORD_BYTES > bytes.length) return -1;
+  *add(more: Uint8Array, into: Requests): Generator<Requests> {
+    const bytes = Buffer.concat([this.rest, more]);
+    let at = 0;
+    for (; at + RECORD_BYTES <= bytes.length; at += RECORD_BYTES) {
+      this.parse(bytes, at, into);
+      if (into.length === BATCH) yield into;
+    }
+    this.rest = bytes.subarray(at);
+  }
+
+  end(): Iterable<Requests> {
+    if (this.rest.length === 0) return [];
+    throw new BrokenTrace(`expected ${RECORD_BYTES} bytes, found ${this.rest.length}; the file is truncated`);
+  }
+
+  private parse(bytes: Uint8Array, at: number, into: Requests): void {
     if (!isRecord(bytes, at))
       throw new BrokenTrace(
         'expected a record that ends in the position of the next request or -1, found other bytes',
@@ -29,7 +44,6 @@ export class OracleParser implements Parser {
     into.keys[i] = this.numbers.ofId(wordAt(bytes, at + 4), wordAt(bytes, at + 8));
     into.sizes[i] = wordAt(bytes, at + 12);
     this.done++;
-    return at + RECORD_BYTES;
   }
 }
 

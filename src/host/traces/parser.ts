@@ -8,6 +8,8 @@ export interface Parser {
   readonly columns: Columns;
   /** Lines or records that were parsed. */
   readonly done: number;
-  /** Parses the line or record at `at` into the batch. Returns where it ends, or -1 if it is incomplete. */
-  parse(bytes: Uint8Array, at: number, into: Requests): number;
+  /** Parses the next bytes of the file into the batch, and yields the batch whenever it is full. */
+  add(bytes: Uint8Array, into: Requests): Iterable<Requests>;
+  /** Parses what is left at the end of the file. */
+  end(into: Requests): Iterable<Requests>;
 }

@@ -1,4 +1,5 @@
 /** Represents the requests of a cache trace as batches of typed arrays. */
+import { TableError } from '../../language/table/error.js';
 
 export const BATCH = 2 ** 16;
 
@@ -26,10 +27,12 @@ export const FORMATS = ['csv', 'twitter', 'oracleGeneral', 'keys'] as const;
 export type Format = (typeof FORMATS)[number];
 
 /** Thrown if a line or record of a trace is malformed. The message states what was expected. */
-export class BrokenTrace extends Error {}
+export class BrokenTrace extends TableError {}
 
-/** Converts bytes to text, replacing everything except printable ASCII and white space with `?`. */
-export const asciiOf = (bytes: Uint8Array): string =>
-  Array.from(bytes, (byte) => String.fromCharCode(byte))
-    .join('')
-    .replace(/[^ -~\t\r\n]/g, '?');
+/** Gives each byte a character of its own, because the keys of a cache are bytes in no particular encoding. */
+export const textOf = (bytes: Uint8Array): string =>
+  Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('latin1');
+
+/** Quotes such a text in a message. */
+export const shown = (text: string): string =>
+  text === '' ? 'nothing' : `"${Buffer.from(text.slice(0, 60), 'latin1').toString()}"`;

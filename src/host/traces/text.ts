@@ -1,16 +1,23 @@
-/** Parses text traces directly from bytes. It avoids creating strings, because traces can have 100 million lines or more. */
-import type { Columns, Layout } from './columns.js';
-import { digitsOf, type KeyNumbers } from './key-numbers.js';
+/** Turns the rows of a text trace into requests. */
+import { SECOND } from '../../kernel/time.js';
+import { Lines } from '../../language/table/lines.js';
+import { numberOf } from '../../language/table/numbers.js';
+import { checkWidth, type Fields, Rows } from '../../language/table/table.js';
+import { secondsOf } from '../../language/table/times.js';
+import type { Columns, TraceLayout } from './columns.js';
+import type { KeyNumbers } from './key-numbers.js';
 import type { Parser } from './parser.js';
-import { asciiOf, BrokenTrace, DELETE, type Format, READ, type Requests, WRITE } from './requests.js';
-
-const TAB = 9;
-const NEWLINE = 10;
-const RETURN = 13;
-const SPACE = 32;
-const QUOTE = 34;
-const HASH = 35;
-const DOT = 46;
+import {
+  BATCH,
+  BrokenTrace,
+  DELETE,
+  type Format,
+  READ,
+  type Requests,
+  shown,
+  textOf,
+  WRITE,
+} from './requests.js';
 
 /**
  * The operations that count as writes: commands of memcached, Redis and HTTP, and SCSI's WRITE(10). Unrecognised
@@ -19,163 +26,105 @@ const DOT = 46;
 const WRITES =
   /^(w|write|set(ex|nx)?|put|post|patch|add|insert|update|replace|cas|append|prepend|incr|decr|2a)$/i;
 const DELETES = /^(d|del|delete|remove|unlink|purge)$/i;
-const OPERATIONS_MAX = 1000;
+// biome-ignore lint/suspicious/noControlCharactersInRegex: they show that a file is damaged.
+const CONTROL = /[\0-\x08\x0b\x0c\x0e-\x1f]/;
 const REPEATS_MAX = 1_000_000;
+/** The maximum length of a line in bytes, which is also how much is read to detect the format. */
+export const LINE_MAX = 2 ** 16;
+
+/** The unit of a numeric time is applied later, by `Pass`. */
+const unscaled = (): number => SECOND;
 
 export class TextParser implements Parser {
   readonly format: Format;
   readonly columns: Columns;
   done = 0;
-  private readonly layout: Layout;
-  private readonly numbers: KeyNumbers;
-  private readonly separator: number;
-  /** Column n of the current line lies between the bytes at `bounds[n - 1]` and `bounds[n]`. */
-  private readonly bounds: Int32Array;
-  /** Operations by a hash of their name. */
-  private readonly operations = new Map<number, number>();
-  /** Requests that the current line has produced so far. */
-  private repeated = 0;
-  /** The byte range of the most recently selected field. */
-  private from = 0;
-  private to = 0;
+  private readonly lines = new Lines();
+  private readonly rows: Rows;
 
-  constructor(layout: Layout, numbers: KeyNumbers) {
+  constructor(
+    private readonly layout: TraceLayout,
+    private readonly numbers: KeyNumbers,
+  ) {
     this.format = layout.format;
     this.columns = layout.columns;
-    this.layout = layout;
-    this.numbers = numbers;
-    this.separator = layout.separator.charCodeAt(0) || -1;
-    this.bounds = new Int32Array(layout.fields + 1);
+    this.rows = new Rows(layout);
   }
 
-  parse(bytes: Uint8Array, start: number, into: Requests): number {
-    const { bounds, separator, layout } = this;
-    let fields = 1;
-    let quoted = false;
-    /** The position at which a quote either opens a field or, right after another quote, continues it. */
-    let opens = start;
-    while (bytes[opens] === SPACE) opens++;
-    let end = opens;
-    for (; end < bytes.length; end++) {
-      const byte = bytes[end]!;
-      if (byte === separator) {
-        if (quoted) continue;
-        if (byte !== SPACE || bytes[end + 1]! > SPACE) bounds[fields++] = end;
-        opens = end + 1;
-      } else if (byte > QUOTE) continue;
-      else if (byte === NEWLINE) break;
-      else if (byte === QUOTE && (quoted || end === opens)) {
-        quoted = !quoted;
-        opens = end + 1;
-      } else if (byte < SPACE && byte !== TAB && byte !== RETURN)
-        throw new BrokenTrace(
-          `expected text, found the control character 0x${byte.toString(16).padStart(2, '0')}`,
-        );
+  *add(bytes: Uint8Array, into: Requests): Generator<Requests> {
+    const text = textOf(bytes);
+    const isClean = !CONTROL.test(this.lines.rest + text);
+    for (const line of this.lines.add(text)) {
+      if (!isClean) checkText(line);
+      const fields = this.layout.isRaw
+        ? [line.replace(/^[ \t]+|[ \t]+$/g, '')].filter(Boolean)
+        : this.rows.add(line);
+      for (let left = fields?.length ? this.countOf(fields) : 0; left > 0; left--) {
+        this.addRequest(fields!, into);
+        if (into.length === BATCH) yield into;
+      }
+      this.done++;
     }
-    if (end === bytes.length) return -1;
-    bounds[0] = start - 1;
-    bounds[fields] = end;
-    const isComment = bytes[start] === HASH && layout.fields > 1 && this.columns.key![0] !== 1;
-    if (this.done >= layout.skip && !isComment && (fields > 1 || this.select(bytes, 1))) {
-      if (fields !== layout.fields)
-        throw new BrokenTrace(
-          `expected ${layout.fields} fields, found ${fields}: ${shown(bytes, start, end)}`,
-        );
-      this.add(bytes, into);
-      // The line is parsed again for each repetition, because the batch may become full in between.
-      if (this.columns.count !== undefined && this.repeats(bytes, this.columns.count[0]!)) return start;
-    }
-    this.done++;
-    return end + 1;
+    if (this.lines.rest.length > LINE_MAX)
+      throw new BrokenTrace('expected the end of the line within 64 KiB');
   }
 
-  private add(bytes: Uint8Array, into: Requests): void {
+  *end(into: Requests): Generator<Requests> {
+    if (this.lines.rest !== '') yield* this.add(Buffer.from('\n'), into);
+    this.rows.end();
+  }
+
+  /** The number of requests that a row stands for. An empty count or 0 means one. */
+  private countOf(fields: Fields): number {
+    checkWidth(fields, this.layout.width);
+    const column = this.columns.count?.[0];
+    if (column === undefined) return 1;
+    const what = `a count of at most ${REPEATS_MAX}`;
+    const count = this.whole(fields, column, what, true);
+    if (count > REPEATS_MAX) throw broken(fields, column, what);
+    return count || 1;
+  }
+
+  private addRequest(fields: Fields, into: Requests): void {
     const { time, key, size, operation, ttl } = this.columns;
     const i = into.length;
-    if (time !== undefined) into.times[i] = this.time(bytes, time[0]!);
-    if (!this.select(bytes, key![0]!)) throw this.broken(bytes, 'a key', key![0]!);
-    into.keys[i] = this.numbers.ofText(bytes, this.from, this.to);
-    if (operation !== undefined) into.operations[i] = this.operation(bytes, operation[0]!);
+    if (time !== undefined) {
+      into.times[i] = secondsOf(fields[time[0]! - 1]!, this.layout.mark, unscaled);
+      if (Number.isNaN(into.times[i]))
+        throw broken(fields, time[0]!, 'a time such as 12.5 or 2026-01-31T12:00:00Z');
+    }
+    into.keys[i] = this.numbers.ofText(required(fields, key![0]!, 'a key'));
+    if (operation !== undefined) {
+      const name = required(fields, operation[0]!, 'an operation');
+      into.operations[i] = WRITES.test(name) ? WRITE : DELETES.test(name) ? DELETE : READ;
+    }
     if (size !== undefined) {
       let sum = 0;
-      for (let n = 0; n < size.length; n++)
-        sum += this.whole(bytes, size[n]!, 'a size in bytes', into.operations[i] === DELETE);
+      for (const column of size)
+        sum += this.whole(fields, column, 'a size in bytes', into.operations[i] === DELETE);
       into.sizes[i] = sum;
     }
-    if (ttl !== undefined) into.ttls[i] = this.whole(bytes, ttl[0]!, 'a TTL in seconds', true);
+    if (ttl !== undefined) into.ttls[i] = this.whole(fields, ttl[0]!, 'a TTL in seconds', true);
     into.length++;
   }
 
-  /** Whether the current line must be repeated, according to its count column. An empty count or 0 means one request. */
-  private repeats(bytes: Uint8Array, column: number): boolean {
-    const what = `a count of at most ${REPEATS_MAX}`;
-    const count = this.whole(bytes, column, what, true);
-    if (count > REPEATS_MAX) throw this.broken(bytes, what, column);
-    this.repeated = this.repeated + 1 < count ? this.repeated + 1 : 0;
-    return this.repeated > 0;
-  }
-
-  /** Sets `from` and `to` to the bounds of a field, excluding spaces and quotes. Returns false if the field is empty. */
-  private select(bytes: Uint8Array, column: number): boolean {
-    let from = this.bounds[column - 1]! + 1;
-    let to = this.bounds[column]!;
-    while (from < to && bytes[from]! <= SPACE) from++;
-    while (from < to && bytes[to - 1]! <= SPACE) to--;
-    const quotes = bytes[from] === QUOTE && to - from > 1 && bytes[to - 1] === QUOTE ? 1 : 0;
-    this.from = from + quotes;
-    this.to = to - quotes;
-    return this.from < this.to;
-  }
-
-  private whole(bytes: Uint8Array, column: number, what: string, optional: boolean): number {
-    if (!this.select(bytes, column) && optional) return 0;
-    const value = digitsOf(bytes, this.from, this.to);
-    if (value <= Number.MAX_SAFE_INTEGER) return value;
-    throw this.broken(bytes, what, column);
-  }
-
-  private time(bytes: Uint8Array, column: number): number {
-    this.select(bytes, column);
-    const { from, to } = this;
-    let value = digitsOf(bytes, from, to);
-    if (Number.isNaN(value)) {
-      let dot = to - 1;
-      let scale = 1;
-      for (; dot > from && bytes[dot] !== DOT; dot--) scale *= 10;
-      if (dot > from) value = digitsOf(bytes, from, dot) + digitsOf(bytes, dot + 1, to) / scale;
-    }
-    if (Number.isNaN(value)) value = timeOf(asciiOf(bytes.subarray(from, to)));
-    if (Number.isFinite(value)) return value;
-    throw this.broken(bytes, 'a time such as 12.5 or 2026-01-31T12:00:00Z', column);
-  }
-
-  private operation(bytes: Uint8Array, column: number): number {
-    if (!this.select(bytes, column)) throw this.broken(bytes, 'an operation', column);
-    let hash = 0;
-    for (let at = this.from; at < this.to; at++) hash = (hash * 131 + bytes[at]!) & 0x3fffffff;
-    const known = this.operations.get(hash);
-    if (known !== undefined || this.operations.size === OPERATIONS_MAX) return known ?? READ;
-    const name = asciiOf(bytes.subarray(this.from, this.to));
-    const operation = WRITES.test(name) ? WRITE : DELETES.test(name) ? DELETE : READ;
-    this.operations.set(hash, operation);
-    return operation;
-  }
-
-  private broken(bytes: Uint8Array, what: string, column: number): BrokenTrace {
-    return new BrokenTrace(`expected ${what} in column ${column}, found ${shown(bytes, this.from, this.to)}`);
+  private whole(fields: Fields, column: number, what: string, isOptional: boolean): number {
+    const field = fields[column - 1]!;
+    const value = field === '' && isOptional ? 0 : numberOf(field, this.layout.mark);
+    if (Number.isSafeInteger(value) && value >= 0) return value;
+    throw broken(fields, column, what);
   }
 }
 
-/** Parses a number or an ISO date, and returns dates as Unix seconds. A date without a time zone is taken as UTC. */
-function timeOf(text: string): number {
-  const [, day, clock, zone = 'Z'] =
-    /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:[\d.]+)(Z|[+-]\d\d:\d\d)?$/.exec(text) ?? [];
-  return day === undefined ? Number(text || NaN) : Date.parse(`${day}T${clock}${zone}`) / 1000;
+function checkText(line: string): void {
+  const code = CONTROL.exec(line)?.[0].charCodeAt(0).toString(16).padStart(2, '0');
+  if (code !== undefined) throw new BrokenTrace(`expected text, found the control character 0x${code}`);
 }
 
-const shown = (bytes: Uint8Array, from: number, to: number): string =>
-  from >= to
-    ? 'nothing'
-    : `"${asciiOf(bytes.subarray(from, Math.min(to, from + 60)))
-        .replace(/\s+/g, ' ')
-        .trim()}"`;
+function required(fields: Fields, column: number, what: string): string {
+  if (fields[column - 1] === '') throw broken(fields, column, what);
+  return fields[column - 1]!;
+}
+
+const broken = (fields: Fields, column: number, what: string): BrokenTrace =>
+  new BrokenTrace(`expected ${what} in column ${column}, found ${shown(fields[column - 1]!)}`);

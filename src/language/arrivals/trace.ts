@@ -1,9 +1,11 @@
 /** Arrivals at given instants, such as those of a log. */
 import type { Instant } from '../../kernel/time.js';
 import { andThen } from '../arguments.js';
-import { valuesOf } from '../data-file.js';
+import { type FieldReader, quantityIn, valuesOf } from '../data-file.js';
 import { fail, ok } from '../expression.js';
 import { durationNotation } from '../quantity-format.js';
+import { TableError } from '../table/error.js';
+import { calendarUnitOf, secondsOf } from '../table/times.js';
 import type { ArrivalProcess } from './process.js';
 
 export interface Trace {
@@ -14,10 +16,10 @@ export interface Trace {
 export const trace: ArrivalProcess<Trace> = {
   name: 'trace',
   about:
-    'Arrivals at recorded times, from a file with one time per line or from a list such as [1s, 2s]. If the file has numbers without a unit, add the unit, as in unit=ms.',
+    'Arrivals at recorded times, from a table or from a list such as [1s, 2s]. Dates and Unix times count from the first one. If other numbers have no unit, add one, as in unit=ms. If the table has several columns, choose one, as in column=time.',
   example: 'trace("arrivals.txt")',
   read: (call, { readFile }) =>
-    andThen(valuesOf(call, 'duration', readFile), (at) => {
+    andThen(valuesOf(call, 'duration', readFile, instantReader()), (at) => {
       const fall = at.findIndex((value, index) => index > 0 && value < at[index - 1]!);
       return fall < 0
         ? ok({ kind: 'trace', at })
@@ -34,3 +36,26 @@ export const trace: ArrivalProcess<Trace> = {
     };
   },
 };
+
+/**
+ * Reads times since the start, or times on a calendar if the first one is. Those count from the first, to the microsecond.
+ * A time on a calendar lies beyond the end of virtual time, so no time since the start is taken for one.
+ */
+function instantReader(): FieldReader {
+  /** The first time in seconds since 1970, or NaN if the times count from the start. */
+  let origin: number | undefined;
+  return (field, notation) => {
+    const { unit, mark } = notation;
+    const unitOf = (time: number): number => {
+      const inferred = calendarUnitOf(time) ?? Number.NaN;
+      return unit === undefined || quantityIn('1', 'duration', notation) === inferred ? inferred : Number.NaN;
+    };
+    origin ??= secondsOf(field, mark, unitOf);
+    if (Number.isNaN(origin)) return quantityIn(field, 'duration', notation);
+    const micros = Math.round((secondsOf(field, mark, unitOf) - origin) * 1e6);
+    if (Number.isNaN(micros))
+      throw new TableError(`"${field}" is not a date or a Unix time, as the first one is`);
+    if (micros < 0) throw new TableError(`"${field}" is before the first time; sort the rows by time`);
+    return quantityIn(String(micros), 'duration', { unit: 'us', mark });
+  };
+}

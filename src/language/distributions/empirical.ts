@@ -1,36 +1,61 @@
 /**
- * Empirical distribution of measured samples, interpolated linearly between neighbours (Law, Simulation Modeling and
- * Analysis, §6.2.4; definition 7 of Hyndman & Fan 1996). It never exceeds the largest sample, so it has no tail.
+ * The empirical distribution of measured samples, each of which is equally likely. It has their mean, variance and
+ * percentiles, and never exceeds the largest of them.
+ *
+ * With `interpolate=true`, it is uniform between neighbouring samples (Law, Simulation Modeling and Analysis, §6.2.4;
+ * definition 7 of Hyndman & Fan 1996). The smallest and the largest sample then have half the weight of the others.
  */
-import { countHolding } from '../../kernel/collect.js';
+import { countHolding, sumOf } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import { andThen } from '../arguments.js';
 import { valuesOf } from '../data-file.js';
 import { ok } from '../expression.js';
-import { constantLaw } from './constant.js';
+import { readValue } from '../read-value.js';
 import type { Law } from './law.js';
 import type { DistributionKeyword, Empirical } from './types.js';
 
 export const empirical: DistributionKeyword<Empirical> = {
   name: 'empirical',
   about:
-    'A distribution of measured values, from a file with one value per line or from a list such as [1ms, 2ms]. If the file has numbers without a unit, add the unit, as in unit=ms.',
+    'Draws one of the measured values in a table or in a list such as [1ms, 2ms]. If the numbers have no unit, add one, as in unit=ms. If the table has several columns, choose one, as in column=latency. With interpolate=true, the values are evenly spaced quantiles from the minimum to the maximum, and the draws lie between them.',
   example: 'empirical("latencies.txt")',
-  read: (call, context) =>
-    andThen(valuesOf(call, context.of, context.readFile), (values) =>
-      ok({ kind: 'empirical', values: values.toSorted((a, b) => a - b) }),
-    ),
-  print: ({ values }, amount) => `empirical([${values.map(amount).join(', ')}])`,
-  law({ values }) {
+  read(call, context) {
+    const option = call.args.find(({ name }) => name === 'interpolate');
+    const args = call.args.filter((each) => each !== option);
+    return andThen(readValue(option?.value ?? 'false', { kind: 'flag' }), (interpolate) =>
+      andThen(valuesOf({ ...call, args }, context.of, context.readFile), (values) =>
+        ok({
+          kind: 'empirical',
+          values: values.toSorted((a, b) => a - b),
+          ...(interpolate && { interpolate }),
+        }),
+      ),
+    );
+  },
+  print: ({ values, interpolate }, amount) =>
+    `empirical([${values.map(amount).join(', ')}]${interpolate ? ', interpolate=true' : ''})`,
+  law({ values, interpolate }) {
     invariant(values.length > 0, 'an empirical distribution has samples');
-    return empiricalLaw(values);
+    return interpolate && values.length > 1 ? interpolatedLaw(values) : resampledLaw(values);
   },
   divided: ({ values, ...rest }, by) => ({ ...rest, values: values.map((value) => value / by) }),
 };
 
+function resampledLaw(values: readonly number[]): Law {
+  const { length } = values;
+  const atMost = (x: number): number => countHolding(length, (i) => values[i]! <= x);
+  const mean = sumOf(values) / length;
+  return {
+    quantile: (u) => values[Math.max(0, Math.ceil(u * length) - 1)]!,
+    below: (x) => atMost(x) / length,
+    above: (x) => (length - atMost(x)) / length,
+    mean,
+    variance: sumOf(values, (value) => (value - mean) * (value - mean)) / length,
+  };
+}
+
 /** Builds the distribution from n sorted samples. Sample i is the quantile i / (n - 1); other quantiles interpolate. */
-function empiricalLaw(samples: readonly number[]): Law {
-  if (samples.length === 1) return constantLaw(samples[0]!);
+function interpolatedLaw(samples: readonly number[]): Law {
   const values = Float64Array.from(samples);
   const last = values.length - 1;
   const below = (x: number): number => {

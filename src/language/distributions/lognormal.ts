@@ -1,8 +1,11 @@
 /** Lognormal: exp of a normal variate with mean `mu` and standard deviation `sigma`. Fits most latencies. */
 import { invariant } from '../../kernel/invariant.js';
 import { exp, expm1, log, log1p, normalCdf, normalQuantile } from '../../kernel/math.js';
-import { andThen, readArguments } from '../arguments.js';
+import { quantileNamed } from '../../kernel/text.js';
+import { andThen, type Call, readArguments } from '../arguments.js';
 import { fail, ok, show } from '../expression.js';
+import type { Read } from '../problem.js';
+import type { ReadKind } from '../quantity.js';
 import { constantLaw } from './constant.js';
 import type { Law } from './law.js';
 import type { Amount, DistributionKeyword, Lognormal } from './types.js';
@@ -10,14 +13,13 @@ import type { Amount, DistributionKeyword, Lognormal } from './types.js';
 const EXAMPLE = 'lognormal(p50=1ms, p99=5ms)';
 const OTHER_EXAMPLE = 'lognormal(mean=2ms, sd=1ms)';
 const positive = { kind: 'amount', positive: true } as const;
-const byPercentiles = { p50: positive, p99: positive };
 const byMoments = { mean: positive, sd: positive };
 const byLogarithm = { mu: { kind: 'number', above: -Infinity }, sigma: { kind: 'number' } } as const;
 
 export const lognormal: DistributionKeyword<Lognormal> = {
   name: 'lognormal',
   about:
-    'The lognormal distribution, whose long tail fits most latencies. Specify it by the percentiles p50 and p99, by mean and sd (standard deviation), or by mu and sigma of the logarithm.',
+    'The lognormal distribution, whose long tail fits most latencies. Specify it by two percentiles such as p50 and p99, by mean and sd (standard deviation), or by mu and sigma of the logarithm.',
   example: EXAMPLE,
   read(call, context) {
     const names = call.args.map(({ name }) => name);
@@ -31,11 +33,7 @@ export const lognormal: DistributionKeyword<Lognormal> = {
       );
     if (names.length > 0 && names.every((name) => name === undefined))
       return fail(call, 'named arguments', show(call), `${EXAMPLE} or ${OTHER_EXAMPLE}`);
-    return andThen(readArguments(call, byPercentiles, EXAMPLE, context.of), (of) =>
-      of.p99 >= of.p50
-        ? ok(lognormalFromPercentiles(of))
-        : fail(call, 'a p99 that is at least p50', show(call)),
-    );
+    return readPercentiles(call, context.of);
   },
   print,
   law({ mu, sigma }) {
@@ -44,6 +42,22 @@ export const lognormal: DistributionKeyword<Lognormal> = {
   },
   divided: ({ mu, ...rest }, by) => ({ ...rest, mu: mu - log(by) }),
 };
+
+/** Reads any two percentiles. If the call names fewer, it lacks p50 or p99. */
+function readPercentiles(call: Call, kind: ReadKind): Read<Lognormal> {
+  const named = call.args.flatMap(({ name = '' }) => (quantileNamed(name) === undefined ? [] : [name]));
+  if (new Set(named).size > 2) return fail(call, `two percentiles, as in ${EXAMPLE}`, show(call));
+  const [low = '', high = ''] = [...new Set([...named, 'p50', 'p99'])]
+    .slice(0, 2)
+    .sort((a, b) => quantileNamed(a)! - quantileNamed(b)!);
+  const [zLow = 0, zHigh = 0] = [low, high].map((name) => normalQuantile(quantileNamed(name)!));
+  if (zLow === zHigh) return fail(call, 'two different percentiles', show(call));
+  return andThen(readArguments(call, { [low]: positive, [high]: positive }, EXAMPLE, kind), (of) => {
+    if (of[high]! < of[low]!) return fail(call, `a ${high} that is at least ${low}`, show(call));
+    const sigma = log(of[high]! / of[low]!) / (zHigh - zLow);
+    return ok({ kind: 'lognormal', mu: log(of[low]!) - sigma * zLow, sigma });
+  });
+}
 
 /** Prints the distribution by its percentiles or its moments if that is exact, and otherwise by `mu` and `sigma`. */
 function print({ mu, sigma }: Lognormal, amount: Amount): string {

@@ -96,6 +96,7 @@ export interface Mixture {
 export interface Empirical {
   readonly kind: 'empirical';
   readonly values: readonly number[];
+  readonly interpolate?: true;
 }
 
 export interface Shifted {

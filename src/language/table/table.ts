@@ -16,6 +16,8 @@ export interface Layout {
   readonly titles: Fields | undefined;
   /** The fields of the header, or else of the first row. */
   readonly first: Fields;
+  /** The number of columns, without empty ones at the end. */
+  readonly width: number;
   /** The number of lines before the first row. */
   readonly skip: number;
   readonly mark: DecimalMark;
@@ -79,11 +81,18 @@ export function layoutOf(
   const { separator, fields: first } = found ?? top;
   const skip = found === undefined ? top.index : found.index + 1;
   const splitter = new Splitter(separator);
-  const marks = marksIn(head.slice(skip, HEAD_LINES).flatMap((line) => splitter.parse(line).fields));
+  const body = head.slice(skip, HEAD_LINES).map((line) => splitter.parse(line).fields);
+  const marks = marksIn(body.flat());
+  const width = Math.max(
+    0,
+    ...[first, ...(found ? [] : body)].map((fields) =>
+      fields.length === first.length ? fields.findLastIndex(Boolean) + 1 : 0,
+    ),
+  );
   // Spreadsheets write semicolons where the comma is the decimal mark.
   const usual = separator === ';' ? undefined : '.';
   const mark = marks.length === 1 ? marks[0] : marks.length === 0 ? usual : undefined;
-  return { separator, titles: found?.titles, first, skip, mark, hasComments: true };
+  return { separator, titles: found?.titles, first, width, skip, mark, hasComments: true };
 }
 
 function separatorOf(line: string): string {

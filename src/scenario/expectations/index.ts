@@ -3,6 +3,8 @@
 import { type Evaluation, evaluation } from '../../analysis/check/evaluation.js';
 import { evaluateWithFinalReads } from '../../analysis/check/final-reads.js';
 import { WHOLE_SYSTEM } from '../../analysis/cost.js';
+import { formatQuantile } from '../../analysis/format.js';
+import { quantileNamed } from '../../kernel/text.js';
 import { UsageError } from '../../kernel/thrown.js';
 import { andThen } from '../../language/arguments.js';
 import {
@@ -125,8 +127,16 @@ function readTokens(
     const isAlone = head.kind === 'word' && spec?.isGroupOptional === true;
     const call = isAlone ? ({ kind: 'call', name: written, args: [], offset: head.offset } as const) : head;
     if (call.kind !== 'call') return unknownName(call, written, own);
+    const quantile = quantileNamed(call.name);
     if (isOfSeries(call))
-      return andThen(readSeries(call, rest, whole), (bound) => andThen(endOf(rest), () => ok(bound)));
+      return andThen(
+        readSeries(
+          { ...call, name: quantile === undefined ? call.name : formatQuantile(quantile) },
+          rest,
+          whole,
+        ),
+        (bound) => andThen(endOf(rest), () => ok(bound)),
+      );
     const metric = metricOf(call.name);
     const ofGroup = GROUP_METRICS.find(({ name }) => name === call.name);
     if ((spec ?? metric ?? ofGroup) === undefined) return unknownName(call, call.name, own);

@@ -17,6 +17,7 @@ import type { Call } from '../../language/arguments.js';
 import { type Cursor, fail } from '../../language/expression.js';
 import type { KeyClass } from '../../language/keys/classes.js';
 import type { Keyword } from '../../language/keyword.js';
+import { withPlainQuantities } from '../../language/loose-quantity.js';
 import type { Read } from '../../language/problem.js';
 import type { Group, Groups } from '../../sim/declared-groups.js';
 import type { Fault } from '../../sim/faults/index.js';
@@ -202,7 +203,8 @@ export interface Misuse {
 }
 
 /** The text of an expectation without its comparison: `p99(app) outside faults` for `p99(app) < 5ms outside faults`. */
-export const withoutBound = (text: string): string => text.replace(/\s*(?<!-)[<>]=?\s*\S+/, '');
+export const withoutBound = (text: string): string =>
+  withPlainQuantities(text).replace(/\s*(?<!-)[<>]=?\s*\S+/, '');
 
 /** Returns an error if the expectation names a single operation rather than a whole group. */
 export function wholeGroup({ call, of, part }: Subject, what: string, hint?: string) {

@@ -1,6 +1,7 @@
 /** Lists the metrics that a bound can use, with their units and whether they apply to clients or resources. */
 
 import { formatDuration, formatNumber, formatRate, formatRatio } from '../../analysis/format.js';
+import { quantileNamed } from '../../kernel/text.js';
 import type { Keyword } from '../../language/keyword.js';
 import type { QuantityKind } from '../../language/quantity.js';
 
@@ -142,13 +143,12 @@ export const METRICS: readonly MetricKeyword[] = [
 
 export const metricKeyword = ({ kind }: Metric): MetricKeyword => METRICS.find(({ name }) => name === kind)!;
 
-/** Parses a metric name such as `mean` or `p99.9`. Shifting the exponent yields exactly 0.999, unlike 99.9 / 100. */
+/** Parses a metric name such as `mean` or `p99.9`. */
 export function metricOf(name: string): Metric | undefined {
   const keyword = METRICS.find((each) => (each.shown ?? each.name) === name);
   if (keyword !== undefined && keyword.name !== 'quantile') return { kind: keyword.name };
-  const percent = /^p(\d{1,2}(?:\.\d{1,6})?)$/.exec(name)?.[1];
-  const quantile = percent === undefined ? 0 : Number(`${percent}e-2`);
-  return quantile > 0 && quantile < 1 ? { kind: 'quantile', quantile } : undefined;
+  const quantile = quantileNamed(name);
+  return quantile === undefined ? undefined : { kind: 'quantile', quantile };
 }
 
 export const isOfMeasure = (metric: Metric): metric is MeasureMetric =>

@@ -6,6 +6,7 @@ import { oneOf } from '../../language/suggest.js';
 import { type DeclaredOperations, OperationKinds } from '../../model/operations.js';
 import type { Groups } from '../../sim/declared-groups.js';
 import { misuseOfBatches } from '../expectations/batches.js';
+import { boundedBy } from '../expectations/bounded.js';
 import { misuseOfPrices } from '../expectations/cost.js';
 import {
   EXPECTATIONS,
@@ -13,6 +14,7 @@ import {
   parseExpectation,
   resolveExpectation,
 } from '../expectations/index.js';
+import type { Misuse } from '../expectations/keyword.js';
 import { misfitOf } from '../expectations/windowed.js';
 import { ownMeasuresOf } from '../node-group.js';
 import type { NodeGroup } from '../scenario.js';
@@ -20,7 +22,7 @@ import { visible } from './params.js';
 
 /** `measured` is the length of the run without its warm-up, or `undefined` if either is invalid. */
 export function readExpectations(
-  context: ParseContext,
+  context: ParseContext & { readonly isRecorded?: boolean },
   node: Node | undefined,
   declared: Groups,
   nodes: readonly NodeGroup[],
@@ -79,6 +81,7 @@ export function readExpectations(
     const resolved =
       (isCost && misuseOfPrices(named, nodes)) ||
       ('kind' in named && misuseOfBatches(named, nodes, groups, reads)) ||
+      ('kind' in named && !context.isRecorded && misuseOfShare(named)) ||
       named;
     if (!('keyword' in resolved && 'expected' in resolved)) return [resolved];
     // Do not report a reference to an invalid group, because the group's own error has been reported.
@@ -88,4 +91,13 @@ export function readExpectations(
     context.report(item, path, { expected, received: keyword, hint, offset });
     return [read.value];
   });
+}
+
+/** `error-rate(users) < 1` probably means 1 %, and would pass with any errors. A utilisation below 1 means a stable queue. */
+function misuseOfShare(expectation: Expectation): Misuse | undefined {
+  const { unit, bound, name = '' } = boundedBy(expectation) ?? {};
+  const [keyword] = /<=?\s*1(?:\.0*)?(?!\S)(?!\s*(?:%|percent))/.exec(expectation.text) ?? [];
+  if (unit !== 'ratio' || bound !== 1 || keyword === undefined || /^utili[sz]ation/.test(name))
+    return undefined;
+  return { keyword, expected: 'a share with %', hint: '1 means 100%; for one percent, write 1%' };
 }

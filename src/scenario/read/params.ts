@@ -18,6 +18,7 @@ import {
   type ParseContext,
   plain,
   received,
+  reportEmpty,
   shown,
   unknownKey,
 } from '../../language/section.js';
@@ -90,6 +91,8 @@ export function readParams(
   const settings: Record<string, ParamSetting> = {};
   for (const [name, param] of Object.entries(spec)) {
     const value = given.get(name)?.value;
+    if (param.kind !== 'structured' && !isSection(param) && reportEmpty(context, value, join(path, name)))
+      isValid = false;
     const stated = value === undefined || isNull(value) ? undefined : value;
     const setting =
       stated === undefined

@@ -12,6 +12,7 @@ import type { Duration, Instant } from '../../kernel/time.js';
 import { Waiting } from '../../kernel/waiting.js';
 import type { Failure, Message, NodeId, Reply, Request, RequestSpec } from '../../model/message.js';
 import { CONNECT } from '../../model/message.js';
+import { CALL_DEPTH_MAX } from '../../model/operations.js';
 import type { Cause, Policy } from '../../model/policy.js';
 import type { Carrier } from './carrier.js';
 import type { Release } from './connection/transport.js';
@@ -30,9 +31,7 @@ import { Timeouts } from './timeouts.js';
 
 /** Maximum number of redirects; after that, the attempt waits for its timeout. */
 const HOPS_MAX = 1000;
-/** Maximum depth of nested calls, to stop endless recursion. */
-export const DEPTH_MAX = 100;
-const TOO_DEEP = `calls are nested more than ${DEPTH_MAX} deep, probably in a cycle`;
+const TOO_DEEP = `calls are nested more than ${CALL_DEPTH_MAX} deep, probably in a cycle`;
 
 export class Calls implements Engine {
   readonly waiting = new Waiting<Attempt>();
@@ -77,7 +76,7 @@ export class Calls implements Engine {
     this.ledger.began++;
     this.port.guard(this.ledger.inProgress, 'calls in progress');
     this.port.spans?.callBegan(operation);
-    if (edge.isPlain && !edge.hasGates && until === Infinity && outgoing.depth <= DEPTH_MAX)
+    if (edge.isPlain && !edge.hasGates && until === Infinity && outgoing.depth <= CALL_DEPTH_MAX)
       this.sendFirst(operation);
     else {
       edge.budget?.began();
@@ -195,7 +194,7 @@ export class Calls implements Engine {
   }
 
   start(operation: Operation): void {
-    const isTooDeep = operation.outgoing.depth > DEPTH_MAX;
+    const isTooDeep = operation.outgoing.depth > CALL_DEPTH_MAX;
     const why = this.isLate(operation) ? 'deadline exceeded' : isTooDeep ? TOO_DEEP : this.begin(operation);
     if (why === undefined) return;
     this.ledger.paused.add(operation);

@@ -12,8 +12,8 @@ import type { FlowCell } from '../../analysis/record/time-series.js';
 import type { Json } from '../../kernel/json.js';
 import type { Duration } from '../../kernel/time.js';
 import type { NodeId, Policy } from '../../model/index.js';
+import { CALL_DEPTH_MAX } from '../../model/operations.js';
 import type { Cause } from '../../model/policy.js';
-import { DEPTH_MAX } from '../calls/calls.js';
 import { type ConnectionPool, FREE } from '../calls/connection/pool.js';
 import { Attempt, type Edge, Operation } from '../calls/edge.js';
 import { noReply, reasonOf, TIMEOUT } from '../calls/engine.js';
@@ -126,7 +126,7 @@ export class Route implements DirectSender {
     const { ledger } = calls;
     const tokens = source.tokens === undefined ? source.seen : joinTokens(source.tokens, source.seen);
     if (
-      (this.isAlwaysDirect === false || source.extras !== undefined || source.depth >= DEPTH_MAX) &&
+      (this.isAlwaysDirect === false || source.extras !== undefined || source.depth >= CALL_DEPTH_MAX) &&
       !this.mayBeDirect(source)
     ) {
       calls.call(this.edge, new Call(this, caller, op, value, tokens, identity), ended, this.given);
@@ -226,7 +226,7 @@ export class Route implements DirectSender {
         : this.mayQueue
           ? !pool.refuses
           : pool.taken < pool.size) &&
-      depth < DEPTH_MAX &&
+      depth < CALL_DEPTH_MAX &&
       (extras === undefined ||
         (depth < 0
           ? !this.tier.world.spans!.calls.wants(this.edge, this.op.name)

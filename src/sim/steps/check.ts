@@ -1,7 +1,7 @@
 /** Checks steps against the whole file: which groups they call, and for which operations. */
-import { pushTo } from '../../kernel/collect.js';
+import { pushTo, put } from '../../kernel/collect.js';
 import type { ParseContext } from '../../language/section.js';
-import type { OperationKinds } from '../../model/operations.js';
+import { CALL_DEPTH_MAX, type OperationKinds } from '../../model/operations.js';
 import type { Groups } from '../declared-groups.js';
 import {
   callGraph,
@@ -36,8 +36,33 @@ export function checkSteps(
       }
   const { graph, unhandled } = callGraph(context, groups, services, requested, kinds, routes);
   checkCycles(context, graph);
+  checkDepth(context, graph);
   checkBulkCalls(context, graph);
   return unhandled;
+}
+
+/** Reports a chain of calls that is longer than a request may follow. The runs limit the depth of cycles. */
+function checkDepth(context: ParseContext, graph: readonly ServiceOperation[]): void {
+  const callers = new Map(graph.map((each) => [each, 0]));
+  for (const { calls } of graph)
+    for (const callee of calls.values()) callers.set(callee, (callers.get(callee) ?? 0) + 1);
+  let level = graph.filter((each) => callers.get(each) === 0);
+  for (let depth = 1; level.length > 0; depth++) {
+    const calls = level.flatMap((each) => [...each.calls]);
+    if (depth > CALL_DEPTH_MAX && calls.length > 0) {
+      const [step, callee] = calls[0]!;
+      const expected = `calls that are nested at most ${CALL_DEPTH_MAX} deep`;
+      context.reportOn(step, {
+        expected,
+        received: `a call of ${nameOf(callee)} at depth ${depth}`,
+        hint: undefined,
+      });
+      return;
+    }
+    level = calls.flatMap(([, callee]) =>
+      put(callers, callee, callers.get(callee)! - 1) === 0 ? [callee] : [],
+    );
+  }
 }
 
 /** A batch makes one call for all its requests. If their operations differ, the call must name its own operation. */

@@ -32,7 +32,7 @@ export function laplaceComplement(d: Distribution): (s: number) => number {
       return (s) => -expm1(-s * d.by) + exp(-s * d.by) * inner(s);
     }
     case 'empirical':
-      return empirical(d.values);
+      return empirical(d.values, d.interpolate);
     case 'lognormal':
       return numeric(
         (tail) => exp(d.mu - d.sigma * normalQuantile(tail)),
@@ -70,9 +70,10 @@ function weighted(branches: Branches): (s: number) => number {
   return (s) => branches.reduce((sum, { weight, of }) => sum + (weight / total) * of(s), 0);
 }
 
-/** The transform of an empirical distribution, which is taken to be uniform between neighbouring samples. */
-function empirical(values: readonly number[]): (s: number) => number {
-  if (values.length === 1) return (s) => -expm1(-s * values[0]!);
+/** The transform of an empirical distribution, which may be uniform between neighbouring samples. */
+function empirical(values: readonly number[], interpolate = false): (s: number) => number {
+  if (!interpolate || values.length === 1)
+    return (s) => values.reduce((sum, value) => sum - expm1(-s * value), 0) / values.length;
   const pieces = values.slice(1).map((high, i) => uniform(values[i]!, high));
   return (s) => pieces.reduce((sum, piece) => sum + piece(s), 0) / pieces.length;
 }

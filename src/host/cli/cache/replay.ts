@@ -8,8 +8,9 @@ import { sumOf } from '../../../kernel/collect.js';
 import { Census } from '../../curves/census.js';
 import { type CurveOptions, Curves } from '../../curves/curves.js';
 import { needsOf } from '../../curves/point.js';
+import { printError } from '../../files/terminal.js';
 import { UsageError } from '../exit.js';
-import { progressLine, timeText } from '../progress.js';
+import { LONG_RUN_MS, progressLine, timeText } from '../progress.js';
 import { onStopSignal } from '../signals.js';
 import { Future } from './future.js';
 import type { CacheOptions } from './options.js';
@@ -20,7 +21,11 @@ import { Pass, type Source } from './source.js';
 const KEYS_PER_ROUND = 6_000_000;
 /** The replay stops when it uses this share of the memory. */
 const MEMORY_SHARE = 0.9;
+/** The speed is measured for this long before a notice rests on it. */
+const MEASURED_MS = 5000;
 const TOO_LARGE = 'the simulated caches do not fit into memory; use fewer policies or sizes, or --sample 1%';
+const BACKWARDS =
+  'the time runs backwards; sort the rows with the oldest first. If that column is not a timestamp, specify the columns, as in --columns key=1,size=2';
 
 export interface Replayed {
   readonly pass: Pass;
@@ -34,6 +39,7 @@ type Work<T> = Generator<readonly [stage: string, share: number, requests?: numb
 /** Returns `undefined` if Ctrl-C was pressed before there were any results. */
 export async function replay(source: Source, options: CacheOptions): Promise<Replayed | undefined> {
   let interrupted = false;
+  let isWarned = false;
   const future = options.policies.some((policy) => needsOf(policy) === 'future') ? new Future() : undefined;
   const line = progressLine(options);
   using _listening = onStopSignal(() => {
@@ -47,9 +53,14 @@ export async function replay(source: Source, options: CacheOptions): Promise<Rep
       if (step.done) return step.value;
       const [stage, share, requests] = step.value;
       if (stage !== current) [current, began] = [stage, before];
-      line.show(options.trace, () =>
-        progressText(stage, share, requests, (performance.now() - began) / 1000),
-      );
+      const ms = performance.now() - began;
+      if (!isWarned && ms > MEASURED_MS && share > 0 && ms / share > LONG_RUN_MS) {
+        isWarned = true;
+        printError(
+          `${options.trace}: at its present speed, this would take about ${timeText(ms / share / 1000)}. Use --requests or --sample\n`,
+        );
+      }
+      line.show(options.trace, () => progressText(stage, share, requests, ms / 1000));
       await setImmediate(); // lets signal handlers run
     }
   } catch (error) {
@@ -85,6 +96,7 @@ function* passes(
   const ended = (stopped: Replayed['stopped']) => ({ pass, curves: curves!, stopped });
   for (const batch of pass) {
     curves ??= new Curves(curveOptionsOf(options, pass, workingSet), batch);
+    if (pass.elapsed < 0) throw new UsageError(`${options.trace}: ${BACKWARDS}`);
     future?.fill(batch);
     curves.add(batch);
     if (yield ['replaying', pass.share, pass.requests])

@@ -4,6 +4,7 @@ import { isatty } from 'node:tty';
 import { createStreams } from '../../../kernel/random.js';
 import { type Keys, keyPicker, parseKeys } from '../../../language/keys/index.js';
 import { NOTHING_OUTSIDE } from '../../../language/outside.js';
+import { calendarUnitOf } from '../../../language/table/times.js';
 import { statOf } from '../../files/read.js';
 import { openTrace } from '../../files/trace-file.js';
 import { BATCH, DELETE, Requests } from '../../traces/requests.js';
@@ -73,19 +74,6 @@ const generated = (keys: Keys, seed: string): Trace => ({
   },
 });
 
-/**
- * Whether a timestamp is in ticks of 100 ns, which Windows counts from 1601 and .NET from the year 1. Read as Unix time
- * in ns, such a timestamp would be before 1991.
- */
-const isInTicks = (time: number): boolean =>
-  (time >= 1.16e17 && time < 1.5e17) || (time >= 6.2e17 && time < 6.6e17);
-
-/** Infers the unit of a timestamp from its magnitude, assuming that large values are Unix times. */
-function unitOf(time: number): keyof typeof NS {
-  if (isInTicks(time)) return 'ticks';
-  return time < 1e11 ? 's' : time < 1e14 ? 'ms' : time < 1e17 ? 'us' : 'ns';
-}
-
 /** One pass over the requests of a source. Batches are never empty, and times are in ns since the first request. */
 export class Pass implements Iterable<Requests> {
   readonly trace: Trace;
@@ -144,8 +132,8 @@ export class Pass implements Iterable<Requests> {
   private prepare(batch: Requests): void {
     const { keys, sizes, times, operations, ttls } = batch;
     if (this.requests === 0) this.start = times[0]!;
-    const { valueSize, rate, timeUnit = unitOf(this.start) } = this.options;
-    const scale = NS[timeUnit];
+    const { valueSize, rate, timeUnit } = this.options;
+    const scale = timeUnit === undefined ? (calendarUnitOf(this.start) ?? NS.s) : NS[timeUnit];
     if (valueSize !== undefined) sizes.fill(valueSize);
     let kept = 0;
     for (let i = 0; i < batch.length && this.requests < this.limit; i++) {

@@ -1,4 +1,5 @@
 /** Reads the values of `--measured` and `--fit`. */
+
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { Level } from '../../../experiment/search/calibrate/level.js';
@@ -6,7 +7,7 @@ import type { Unknown } from '../../../experiment/search/calibrate/run.js';
 import type { Measurement } from '../../../import/found.js';
 import { measurementOfTraces } from '../../../import/traces/measurement.js';
 import { log, pow } from '../../../kernel/math.js';
-import { listed } from '../../../kernel/text.js';
+import { listed, quantileNamed } from '../../../kernel/text.js';
 import { parseQuantity } from '../../../language/quantity.js';
 import { durationNotation } from '../../../language/quantity-format.js';
 import { readMeasurements } from '../../files/measurements.js';
@@ -60,11 +61,12 @@ function levelOfNumbers(text: string, where: string): Level {
     text.split(',').map((part) => part.trim().split('=')),
   ) as Record<string, string | undefined>;
   const quantiles = Object.entries(rest).map(([key, value = '']) => {
-    if (!/^p[1-9]\d?(\.\d+)?$/.test(key))
+    const quantile = quantileNamed(key);
+    if (quantile === undefined)
       throw new UsageError(
         `${where}: expected rate, mean, requests, spacing or a percentile such as p99, not "${key}"`,
       );
-    return { quantile: Number(`${key.slice(1)}e-2`), value: quantity('duration', value, where) };
+    return { quantile, value: quantity('duration', value, where) };
   });
   if (rate === undefined || (mean === undefined && quantiles.length === 0))
     throw new UsageError(`${where}: expected a rate and a latency, as in ${EXAMPLE}`);

@@ -3,7 +3,7 @@
 import { type ReadOptions, readHistory } from '../../../analysis/history/read-history.js';
 import { worst } from '../../../analysis/verdict.js';
 import type { Json } from '../../../kernel/json.js';
-import { readText } from '../../files/read.js';
+import { BYTES_MAX, readText } from '../../files/read.js';
 import { printJson, printText } from '../../files/terminal.js';
 import { checkNames, checksOf, notesOnFlags } from '../check/checks.js';
 import { type CountingFlags, checkCountingOf } from '../check/counting.js';
@@ -23,15 +23,15 @@ export interface CheckOptions
   readonly json?: boolean;
 }
 
-/** The maximum size of a history file. The whole file is read into memory. */
-const MAX_HISTORY_BYTES = 512 * 2 ** 20;
-
 /** Reads the history once and runs all requested checks. Returns the exit code for the worst verdict. */
 export function check(file: string, given: CheckOptions): number {
   const options = { ...given, ...withExpectations(given) };
   checkNames(options);
   const initial = options.initial === undefined ? {} : parseInitial(options.initial);
-  const history = readHistory(readText(file, MAX_HISTORY_BYTES), options);
+  const history = readHistory(
+    readText(file, BYTES_MAX.history, 'Split the history by key, and check each part'),
+    options,
+  );
   const checks = checksOf(history, options);
   const notes = notesOnFlags(checks, { ...given });
   const outputs = checks.map((spec, at): CheckOutput => {

@@ -11,7 +11,7 @@ import { huntSummary } from '../../../../reports/pages/hunt-page.js';
 import type { FailureGroup, HuntResult } from '../../../analysis/results/hunt.js';
 import { mergeHunts } from '../../../experiment/hunt/merge.js';
 import { quoted } from '../../../kernel/text.js';
-import { readText } from '../../files/read.js';
+import { BYTES_MAX, readText } from '../../files/read.js';
 import type { Contents } from '../../files/write/folder.js';
 import { beginCi, type CiOptions, reportToCi, sourceOf } from '../ci.js';
 import { exitOf, UsageError } from '../exit.js';
@@ -22,7 +22,6 @@ import { homeOf, type OutputOptions, slug } from '../results.js';
 export type MergeOptions = CiOptions & Pick<OutputOptions, 'json' | 'out'>;
 
 const RESULT = 'result.json';
-const RESULT_BYTES_MAX = 2 ** 28;
 
 interface Part {
   readonly path: string;
@@ -62,7 +61,7 @@ export async function merge(paths: readonly string[], options: MergeOptions): Pr
 
 function readPart(path: string): Part {
   const file = existsSync(path) && statSync(path).isDirectory() ? join(path, RESULT) : path;
-  const text = readText(file, RESULT_BYTES_MAX);
+  const text = readText(file, BYTES_MAX.result);
   let result: Partial<HuntResult> | null;
   try {
     result = JSON.parse(text);

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Checkpoints, HuntInputs } from '../../../experiment/hunt/run.js';
 import type { Checkpoint } from '../../../experiment/hunt/tracker.js';
-import { readText } from '../../files/read.js';
+import { BYTES_MAX, readText } from '../../files/read.js';
 import { version } from '../../files/version.js';
 import { writeFile } from '../../files/write/file.js';
 import { buildDigest } from '../../fleet/build.js';
@@ -14,7 +14,6 @@ import { explainUnusable, type Origin, type Saved } from './unusable-checkpoints
 
 const EVERY_MS = 1000;
 const NAME = /^\.checkpoint-[0-9a-f]+\.json$/;
-const BYTES_MAX = 2 ** 28;
 
 /** Each build, scenario and command has a checkpoint of its own, so a hunt never replaces that of another. */
 export function openCheckpoints(
@@ -54,7 +53,7 @@ function resumed(home: string, own: string, origin: Origin): Omit<Checkpoints, '
 
 /** Returns `undefined` if the file is damaged. */
 function read(path: string): Saved | undefined {
-  const text = readText(path, BYTES_MAX);
+  const text = readText(path, BYTES_MAX.result);
   try {
     const saved: Saved = JSON.parse(text);
     return Number.isInteger(saved.done) && saved.failed.every(Array.isArray) ? saved : undefined;

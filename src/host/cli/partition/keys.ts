@@ -3,16 +3,14 @@
  *
  * Keys are hashed immediately and stored as numbers, because ten million objects would not fit in memory.
  */
-import { isUtf8 } from 'node:buffer';
 import { existsSync } from 'node:fs';
 import { HASHES, type Keys, rawKey, type Settings } from '../../../../models/kit/partitioners/index.js';
 import { clip } from '../../../../reports/pages/terminal-text.js';
-import { readBytes } from '../../files/read.js';
+import { linesOf } from '../../../language/table/lines.js';
+import { BYTES_MAX, readText } from '../../files/read.js';
 import { UsageError } from '../exit.js';
 import { expandCount } from '../option-values.js';
 
-/** Maximum size of a file with keys. */
-const BYTES_MAX = 200 * 2 ** 20;
 const COUNT_MAX = 10_000_000;
 /** Maximum length of a key in messages. */
 const SHOWN_MAX = 40;
@@ -64,12 +62,12 @@ export function readKeys(text: string, settings: Settings): Keys {
 function textsOf(text: string, raw: boolean): Texts {
   if (/^\d+$/.test(text) && (Number(text) <= COUNT_MAX || !raw)) return counted(text);
   if (text.includes(',')) return listed(text);
-  if (existsSync(text)) return linesOf(text);
+  if (existsSync(text)) return keysIn(text);
   if (!raw && /^[-+]?[\d._]+(e[-+]?\d+)?$/i.test(text))
     throw new UsageError(
       `--keys: ${text} is neither a whole number nor a file; if it is a key, add a trailing comma: ${text},`,
     );
-  return /[./\\]/.test(text) ? linesOf(text) : listed(text);
+  return /[./\\]/.test(text) ? keysIn(text) : listed(text);
 }
 
 function counted(text: string): Texts {
@@ -93,14 +91,8 @@ function listed(text: string): Texts {
   return { length: tokens.length, at: (index) => tokens[index]!, place: () => '--keys' };
 }
 
-function linesOf(path: string): Texts {
-  const bytes = readBytes(path, BYTES_MAX);
-  if (!isUtf8(bytes)) throw new UsageError(`${path}: the file of keys is not UTF-8 text`);
-  // Removes a byte order mark.
-  const lines = bytes
-    .toString('utf8')
-    .replace(/^\ufeff/, '')
-    .split(/\r?\n/);
+function keysIn(path: string): Texts {
+  const lines = linesOf(readText(path, BYTES_MAX.keys));
   const tokens = lines.filter((line) => line !== '');
   if (tokens.length === 0) throw new UsageError(`${path}: the file contains no keys; write one key per line`);
   return {

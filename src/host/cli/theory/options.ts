@@ -1,6 +1,7 @@
 /** Parses the options of a theory, and reports all errors together. */
 
 import { Command } from 'commander';
+import { quantileNamed } from '../../../kernel/text.js';
 import { parseQuantity } from '../../../language/quantity.js';
 import { readValue } from '../../../language/read-value.js';
 import { isRequired, type Setting } from '../../../language/setting.js';
@@ -104,7 +105,7 @@ const textsOf = (value: unknown): readonly string[] => (Array.isArray(value) ? v
 function readQuantiles(text: string): readonly number[] {
   const quantiles = text.split(',').map((each) => {
     const written = each.trim();
-    const read = parseQuantity('ratio', /^p\d/.test(written) ? `${written.slice(1)}%` : written);
+    const read = parseQuantity('ratio', String(quantileNamed(written) ?? written));
     if (read.ok && read.value > 0 && read.value < 1) return read.value;
     throw new UsageError(`takes percentiles between 0% and 100% such as ${QUANTILES}, not "${written}"`);
   });

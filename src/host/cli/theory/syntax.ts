@@ -12,10 +12,8 @@ import type { Read } from '../../../language/problem.js';
 import { parseQuantity } from '../../../language/quantity.js';
 import { readValue } from '../../../language/read-value.js';
 import type { Settings, ValuesOf } from '../../../language/setting.js';
-import { readText } from '../../files/read.js';
+import { BYTES_MAX, readText } from '../../files/read.js';
 
-/** Maximum size of a file with measurements. */
-const MAX_DATA_BYTES = 50 * 2 ** 20;
 /** The upper limit for counts that have no limit of their own. */
 export const COUNT_MAX = 10_000_000;
 
@@ -43,7 +41,7 @@ export function readMeanTime(text: string): Read<number> {
 }
 
 function readDistribution(text: string): Read<Distribution> {
-  const readFile = (path: string) => readText(path, MAX_DATA_BYTES);
+  const readFile = (path: string) => readText(path, BYTES_MAX.data);
   return andThen(parseDistribution(text, { of: 'time', readFile, keywords: {} }), (read) =>
     mean(read) > 0 ? ok(inSeconds(read)) : fail(WHOLE, 'a distribution with a mean above zero', text),
   );

@@ -6,7 +6,15 @@ import { unknownKeyClass } from '../../../language/keys/classes.js';
 import { expandSuffix } from '../../../language/large-number.js';
 import { readCpu, readMemory } from '../../../language/pod-quantity.js';
 import { expectedQuantity, parseQuantity } from '../../../language/quantity.js';
-import { isNull, join, type ParseContext, plain, quoted, received } from '../../../language/section.js';
+import {
+  isNull,
+  join,
+  type ParseContext,
+  plain,
+  quoted,
+  received,
+  reportEmpty,
+} from '../../../language/section.js';
 import { didYouMean, oneOf } from '../../../language/suggest.js';
 import { FIRST_VERSION } from '../../../model/control-plane.js';
 import { enqueues } from '../../../model/extensions.js';
@@ -92,6 +100,8 @@ class Value implements Given {
       const field = this.child(value, join(this.place.path, key));
       if (known?.includes(key) === false)
         field.report(oneOf(known), `unknown key ${quoted(key)}`, didYouMean(key, known));
+      if (known && !this.place.file && reportEmpty(this.reading.context, value, field.place.path))
+        throw REPORTED;
       return [key, field] as const;
     });
   }
