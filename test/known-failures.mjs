@@ -25,13 +25,6 @@ export const KNOWN_FAILURES = [
   { id: 'backlog/a late peak', right: 'no PASS at exactly the capacity', today: 'pass' },
   { id: 'backlog/an early peak', right: 'no PASS at exactly the capacity', today: 'pass' },
 
-  // This mutant has 100,000 nodes. The mutants change when a scenario is added or removed.
-  {
-    id: 'bad-input/scenario-817',
-    right: 'a result or an error within 30 CPU seconds',
-    today: /: hang in foretell run /,
-  },
-
   {
     id: 'collapse/5',
     right: 'vulnerable, because heartbeats wait behind replication',

@@ -78,16 +78,14 @@ const METRICS: readonly (readonly [title: string, metric: Metric, weight: number
 /** Builds the table with one row per client group and operation, each followed by its theoretical values, if any. */
 function operations(rows: readonly Row[]): Block[] {
   const rates = clientRates(rows);
-  const lines = rates.filter(
-    ({ of, operation }) => operation === 'all' || rates.filter((each) => each.of === of).length > 2,
-  );
+  const ratesOf = Map.groupBy(rates, ({ of }) => of);
+  const rowsOf = Map.groupBy(rows, ({ of }) => of);
+  const lines = rates.filter(({ of, operation }) => operation === 'all' || ratesOf.get(of)!.length > 2);
   if (lines.length === 0) return [];
-  const mayAbort = rows.some(
-    ({ metric, of }) => metric === 'aborted' && lines.some((line) => line.of === of),
-  );
+  const mayAbort = lines.some(({ of }) => rowsOf.get(of)!.some(({ metric }) => metric === 'aborted'));
   const shown = METRICS.filter(([title]) => mayAbort || (title !== 'aborted' && title !== 'deadlocks'));
   const body = lines.flatMap(({ of, operation }) => {
-    const own = rows.filter((row) => row.of === of && row.operation === operation);
+    const own = rowsOf.get(of)!.filter((row) => row.operation === operation);
     const find = ({ metric, quantile }: Metric) =>
       own.find((row) => row.metric === metric && row.quantile === quantile);
     const metrics = shown.map(([, metric]) => find(metric));
@@ -205,8 +203,8 @@ function stations(rows: readonly Row[], theories: ReportData['theories']): Block
 function withoutZeros(metrics: readonly StationMetric[]): readonly StationMetric[] {
   const isZero = ({ row: { value, ciHigh, theory, unit } }: StationMetric) =>
     value === 0 && (!ciHigh || unit === 'ratio') && theory === undefined;
-  const values = metrics.filter((metric) => !isZero(metric));
-  const idle = (metric: StationMetric) => values.every(({ station }) => station !== metric.station);
+  const used = new Set(metrics.filter((metric) => !isZero(metric)).map(({ station }) => station));
+  const idle = (metric: StationMetric) => !used.has(metric.station);
   return metrics.filter(
     (metric, i) => !isZero(metric) || (idle(metric) && metrics[i - 1]?.station !== metric.station),
   );
@@ -218,9 +216,7 @@ const UNREPORTED_MIN = 3;
 
 /** Replaces a station's metrics that could not be measured by a single row, "all other metrics", with the reason. */
 function joinMissing(metrics: readonly StationMetric[]): readonly StationMetric[] {
-  const stations = [...new Set(metrics.map(({ station }) => station))];
-  return stations.flatMap((station) => {
-    const own = metrics.filter((metric) => metric.station === station);
+  return [...Map.groupBy(metrics, ({ station }) => station).values()].flatMap((own) => {
     const unreported = own.filter(
       ({ row: { missing = '', theory } }) => theory === undefined && UNREPORTED.includes(missing),
     );
@@ -251,11 +247,12 @@ function everyMetric(metrics: readonly StationMetric[]): Table {
 }
 
 function lineEach(stations: readonly string[], metrics: readonly StationMetric[]): Table {
+  const byStation = Map.groupBy(metrics, ({ station }) => station);
   const find = (station: string, name: string) =>
-    metrics.find((metric) => metric.station === station && metric.name === name)?.row;
+    byStation.get(station)!.find((metric) => metric.name === name)?.row;
   const names = BRIEF.filter((name) => stations.some((station) => find(station, name) !== undefined));
   const rows = stations.map((station) => [
-    stationLabel(metrics.find((metric) => metric.station === station)!),
+    stationLabel(byStation.get(station)![0]!),
     ...names.map((name) => measuredCell(find(station, name))),
   ]);
   return table(

@@ -22,9 +22,9 @@ test.each(counts)('$model rejects $param above $max, and states the range', ({ m
 });
 
 test.each([
-  ['nodes.it.count', 'nodes: { it: { model: consensus/raft, count: 100000 } }'],
+  ['nodes.it.count', 'nodes: { it: { model: consensus/raft, count: 20000 } }'],
   ['nodes.it.count', 'nodes: { it: { model: service, count: 1000000 } }'],
-  ['nodes.b', 'nodes: { a: { model: service, count: 40001 }, b: { model: service, count: 60000 } }'],
+  ['nodes.b', 'nodes: { a: { model: service, count: 8001 }, b: { model: service, count: 12000 } }'],
   [
     'clients.a',
     `nodes: { it: { model: service } }

@@ -2,8 +2,8 @@
 import { ruled, type Schema } from '../../language/setting.js';
 import { change } from '../../model/change.js';
 
-/** The maximum size of all groups of a kind together. A node takes about 10 kB of memory, and a client about 4 kB. */
-export const TOTAL_MAX = { nodes: 100_000, clients: 400_000 } as const;
+/** The maximum size of all groups of a kind together. A node takes about 40 kB of memory, and a client about 4 kB. */
+export const TOTAL_MAX = { nodes: 20_000, clients: 400_000 } as const;
 
 export const GROUP_NAME = '^[A-Za-z][A-Za-z0-9_-]*$';
 

@@ -145,6 +145,22 @@ function presetOf(model: AnyModel, given: Written['given'], nodes: number): stri
   return withVersion(model.presetOf?.(like, nodes, stated) ?? like, Object.keys(model.like ?? {}));
 }
 
+/** The group itself, and those that its parameters name. */
+function namedGroups(groups: Groups, own: string, settings: Settings) {
+  const names = new Set([own, ...Object.values(settings).flatMap(groupsNamedBy)]);
+  return [...groups.values()]
+    .filter(({ name }) => names.has(name))
+    .map((group) => ({
+      ...group,
+      known: {
+        isQueue: enqueues.of(group.model) === true,
+        operations: group.operations,
+        model: group.model,
+        params: group.params,
+      },
+    }));
+}
+
 /** Checks the parameters against each other, and adapts defaults. Returns `undefined` after an error. */
 function reconciled(
   context: ScenarioContext,
@@ -153,16 +169,8 @@ function reconciled(
 ): Settings | undefined {
   const spec: ParamsSpec = model.params;
   const isStated = (param: string) => given.has(param) && !isNull(given.get(param)!.value);
-  const named = [...groups.values()].map((group) => ({
-    ...group,
-    known: {
-      isQueue: enqueues.of(group.model) === true,
-      operations: group.operations,
-      model: group.model,
-      params: group.params,
-    },
-  }));
-  const problemsOf = () => settingProblems(model, settings, own, named, context.duration);
+  const problemsOf = () =>
+    settingProblems(model, settings, own, namedGroups(groups, own, settings), context.duration);
   let problems = problemsOf();
   // A hunt draws its values independently, so it cannot avoid more replicas than nodes.
   const isDrawn = (param: string) =>
