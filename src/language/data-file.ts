@@ -2,7 +2,7 @@
  * Reads the values of `empirical` and `trace`: a list, or one column of a table. The unit is given with each value, in the
  * title of the column, or by `unit=`. The caller provides the function that reads files.
  */
-import { bind, type Call, quantityOf, readEach } from './arguments.js';
+import { type Bound, bind, type Call, quantityOf, readEach } from './arguments.js';
 import { type Expression, fail, ok, show } from './expression.js';
 import type { ReadFile } from './outside.js';
 import { andThen, type Read } from './problem.js';
@@ -35,6 +35,12 @@ export interface Notation {
 /** Reads one field. Throws {@link TableError} if it cannot. */
 export type FieldReader = (field: string, notation: Notation) => number;
 
+/** A file is parsed once, although its scenario is parsed several times, and again for each variant. */
+const parsed = new WeakMap<
+  ReadFile,
+  Map<string, { readonly text: string; readonly values: readonly number[] }>
+>();
+
 type Source = Expression & { readonly text: string };
 
 /** Parses `name(FILE, unit=ms, column=latency)` or `name([1ms, 2ms])`. */
@@ -60,16 +66,32 @@ export function valuesOf(
   const text = readFile(source.text);
   if (text === undefined)
     return fail(source, 'a file that can be read', source.text, 'the path is relative to the scenario file');
+  const known = parsed.getOrInsertComputed(readFile, () => new Map());
+  const key = `${kind} ${show(call)}`;
+  if (known.get(key)?.text === text) return ok(known.get(key)!.values);
+  const read = tableValues(text, source, bound.value, readField);
+  if (read.ok) known.set(key, { text, values: read.value });
+  return read;
+}
+
+function tableValues(
+  text: string,
+  source: Source,
+  given: Bound,
+  readField: FieldReader,
+): Read<readonly number[]> {
+  // Counting the lines is much quicker than reading them.
   if (
     linesIn(text)
+      .filter(Boolean)
       .drop(VALUES_MAX + HEAD_LINES)
       .some(Boolean)
   )
     return tooMany(source);
   const layout = layoutOf(linesIn(text).take(HEAD_LINES).toArray(), isHeader);
-  return andThen(columnOf(layout, bound.value.get('column'), source), (column) => {
-    const titled = unitIn(layout.titles?.[column] ?? '').unit;
-    const notation = { unit: unit === undefined ? titled : show(unit), mark: layout.mark };
+  return andThen(columnOf(layout, given.get('column'), source), (column) => {
+    const unit = given.has('unit') ? show(given.get('unit')!) : unitIn(layout.titles?.[column] ?? '').unit;
+    const notation = { unit, mark: layout.mark };
     return valuesIn(text, layout, source, (fields) => readField(fields[column] ?? '', notation));
   });
 }

@@ -241,7 +241,9 @@ export function parseQuantity(
     return problem(`use a decimal point: ${written.replace(',', '.')}`);
   const number = Number(`${digits}e${exponent}`);
   const unit: Unit | undefined =
-    number === 0 && unitText === '' ? {} : spec.units.get(standardUnit(unitText));
+    number === 0 && unitText === ''
+      ? {}
+      : (spec.units.get(unitText) ?? spec.units.get(standardUnit(unitText)));
   if (unit === undefined)
     return problem(unitHint(spec, written.slice(0, -unitText.length || undefined).trim(), unitText));
   const { ten = 0, times = 1, over = 1 } = unit;

@@ -93,7 +93,7 @@ export function readOptions(args: readonly string[]): CacheOptions {
     )
     .option(
       '--requests <n>',
-      'stop after this many requests (default for generated keys: ten per key, at least a million)',
+      'stop after this many requests (default for generated keys: ten per key, from 1M to 100M)',
       wholeNumber('--requests', 1),
     )
     .option('--warm-up <n>', 'exclude the first n requests from the statistics', wholeNumber('--warm-up', 0))
