@@ -84,9 +84,10 @@ function nextSize(state: Deciding, samples: readonly Sample[], ctx: Ctx): number
     ready: live.filter(({ phase }) => phase === 'ready').length,
   };
   const { current } = counts;
-  // The autoscaler of Kubernetes acts between one node and the maximum. Only KEDA crosses zero.
-  const rules = { ...plan, min: Math.max(Number(plan.isKubernetes), minAt(now, plan.min, params)) };
-  if (plan.isKubernetes && current === 0) return 0;
+  // The autoscaler of Kubernetes crosses zero only with `minReplicas: 0`. KEDA does that itself.
+  const needsNode = plan.isKubernetes && params.spec?.min !== 0;
+  const rules = { ...plan, min: Math.max(Number(needsNode), minAt(now, plan.min, params)) };
+  if (needsNode && current === 0) return 0;
   if (plan.signals.length === 0) return rules.min;
   if (params.adjustments !== undefined) {
     const { value } = samples[0]!;

@@ -157,14 +157,3 @@ function tidy(pair: Pair): void {
 
 const wrapped = (paragraph: string): string =>
   paragraph.replace(new RegExp(`(.{1,${WIDTH}})(?: |$)`, 'g'), ' $1\n').trimEnd();
-
-/** Turns a name from the user's data into a name for a group or an operation. */
-export function toScenarioName(text: string): string {
-  const words = text
-    .replace(/([a-z\d])([A-Z])/g, '$1-$2')
-    .toLowerCase()
-    .split(/[^a-z\d]+/)
-    .filter((word) => word !== '');
-  const name = words.join('-').slice(0, 48).replace(/-$/, '');
-  return /^[a-z]/.test(name) && name !== 'all' && name !== 'other' ? name : `the-${name || 'unnamed'}`;
-}

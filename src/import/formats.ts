@@ -6,7 +6,7 @@ import { k6Csv, k6Points, k6Summary } from './load-tests/k6.js';
 import { locustCsv, locustJson } from './load-tests/locust.js';
 import { prometheus } from './load-tests/prometheus.js';
 import { requestsCsv } from './load-tests/requests-csv.js';
-import { compose } from './manifests/compose.js';
+import { composeJson, composeYaml } from './manifests/compose.js';
 import { kubernetesJson, kubernetesYaml } from './manifests/read.js';
 import { jaeger } from './traces/jaeger.js';
 import { otlp } from './traces/otlp.js';
@@ -20,6 +20,7 @@ export const JSON_FORMATS: readonly Format<unknown>[] = [
   k6Points,
   locustJson,
   kubernetesJson,
+  composeJson,
 ];
 
 export const TEXT_FORMATS: readonly Format<string>[] = [
@@ -30,7 +31,7 @@ export const TEXT_FORMATS: readonly Format<string>[] = [
   hdrLog,
   hdrPercentiles,
   kubernetesYaml,
-  compose,
+  composeYaml,
   prometheus,
   requestsCsv,
 ];

@@ -53,8 +53,8 @@ export interface Quantile {
 export class Found {
   readonly spans = new SpanStore();
   readonly measurements: Measurement[] = [];
-  /** Kubernetes objects, with the file of each. The services of Compose files have the same form. */
-  readonly manifests: { readonly file: string; readonly object: Json }[] = [];
+  /** Kubernetes objects, each with the keys that the import does not read. The services of Compose files have the same form. */
+  readonly manifests: { readonly object: Json; readonly unused: readonly string[] }[] = [];
   /** Parts of files that could not be read. */
   readonly problems: { readonly file: string; readonly line: number | undefined; readonly reason: string }[] =
     [];

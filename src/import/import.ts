@@ -9,7 +9,7 @@ import { applyManifests } from './manifests.js';
 import { assumePolicies } from './policies.js';
 import { reconcile } from './reconcile.js';
 import type { Simulation } from './simulation.js';
-import { accountOf, hasWork, warningsAbout } from './traces/accounting.js';
+import { accountOf, hasWork, renamingsOf, warningsAbout } from './traces/accounting.js';
 import { analyse } from './traces/analyse.js';
 import { writeGroups } from './traces/write-groups.js';
 import { writeSizes } from './traces/write-sizes.js';
@@ -52,7 +52,9 @@ export function draftOf(found: Found, options: ImportOptions): Draft {
     draft.preface.push(
       `${account} The numbers after "n=" and "of" are sample sizes. Waiting that has no span of its own is part of the times, so traces from a low load predict best.`,
     );
-    found.account.push(account);
+    const renamings = renamingsOf(found.spans, system);
+    draft.preface.push(...renamings);
+    found.account.push(account, ...renamings);
     found.warnings.push(...warningsAbout(system));
     writeGroups(draft, system);
   }

@@ -1,14 +1,20 @@
 /** Writes the settings of Kubernetes workloads and of Compose services into a draft. Only names and numbers are copied. */
 import { stringify } from 'yaml';
+import { formatCount } from '../analysis/format.js';
 import { listed } from '../kernel/text.js';
-import { type Draft, toScenarioName, type Written } from './draft.js';
+import type { Draft, Written } from './draft.js';
 import type { Found } from './found.js';
+import { LimitError, SERVICES_MAX } from './limits.js';
 import { entryOf } from './manifests/entry.js';
 import { matchWorkloads, placeholderNameOf } from './manifests/match.js';
+import { cpuMetricOf, metricText } from './manifests/metrics.js';
 import {
   type Autoscaler,
   autoscalersOf,
+  CORE_SERVICE,
   type Container,
+  containersOf,
+  type KubernetesObject,
   refersTo,
   type ScaledObject,
   scaledObjectsOf,
@@ -20,6 +26,7 @@ import { resourcesOf } from './manifests/resources.js';
 import { backlogOf, convert, rangeOf } from './manifests/scaled-object.js';
 import { strategyOf } from './manifests/strategy.js';
 import { combined, isScaledObject, type Scaler } from './manifests/versions.js';
+import { toScenarioName } from './names.js';
 import {
   addConsumerPlaceholder,
   addDatabasePlaceholder,
@@ -32,7 +39,7 @@ import {
 /** A workload with the group that it matches. */
 interface Match {
   readonly workload: Workload;
-  /** The container that has the workload's name, or else the first container. */
+  /** The container whose work is simulated. */
   readonly main: Container;
   readonly group: string;
   /** The replicas of each version, if the workload stands for several. */
@@ -46,10 +53,14 @@ interface Match {
 
 export function applyManifests(draft: Draft, found: Found): void {
   const workloads = workloadsOf(found);
+  if (workloads.length > SERVICES_MAX)
+    throw new LimitError(
+      `the files have more than ${formatCount(SERVICES_MAX)} workloads; import a part of the system`,
+    );
   const scalers = new Set<Scaler>([...scaledObjectsOf(found), ...autoscalersOf(found)]);
   const scalerOf = (workload: Workload) =>
     [...scalers].find((each) => refersTo(each, each.spec?.scaleTargetRef, workload));
-  found.warnings.push(...unusedText(found));
+  found.warnings.push(...unusedText(found), ...unusedKeysText(found));
   if (!hasTraces(found)) addPlaceholders(draft, found, workloads, scalerOf);
   const matched = matchWorkloads(workloads, draft.keys(['nodes']), found);
   for (const [group, own] of matched) {
@@ -59,8 +70,7 @@ export function applyManifests(draft: Draft, found: Found): void {
     if (replicas !== undefined) found.account.push(`${group} has the replicas of ${replicas}.`);
     const name = workload.metadata?.name;
     const warn = (text: string) => void found.warnings.push(`${workload.kind} ${name} ${text}`);
-    const containers = workload.spec?.template?.spec?.containers ?? [];
-    const main = containers.find((each) => [group, name].includes(each.name)) ?? containers[0] ?? {};
+    const main = mainContainerOf(workload, group, scaler);
     const guess: Match['guess'] = (path, text) => draft.guess(path, `${workload.kind} ${name} ${text}`);
     const match = { workload, main, group, replicas, draft, guess, warn };
     setResources(match);
@@ -98,6 +108,31 @@ export function applyManifests(draft: Draft, found: Found): void {
   }
 }
 
+/** The container that has the name of the service, or else the one that its autoscaler measures, or else the first. */
+function mainContainerOf(workload: Workload, group: string, scaler: Scaler | undefined): Container {
+  const containers = workload.spec?.template?.spec?.containers ?? [];
+  const metrics = isScaledObject(scaler) ? [] : (scaler?.spec?.metrics ?? []);
+  const names = [group, workload.metadata?.name, ...metrics.map((each) => each.containerResource?.container)];
+  const named = names.flatMap((name) =>
+    containers.filter((each) => name !== undefined && each.name === name),
+  );
+  return named[0] ?? containers[0] ?? {};
+}
+
+/** Objects that have the same unused keys share a sentence. */
+function unusedKeysText({ manifests }: Found): readonly string[] {
+  const nameOf = ({ kind, metadata }: KubernetesObject) =>
+    `${kind === CORE_SERVICE ? 'Service' : kind} ${metadata?.name}`;
+  const byKeys = Map.groupBy(
+    manifests.filter(({ unused }) => unused.length > 0),
+    ({ unused }) => listed(unused.toSorted()),
+  );
+  return Array.from(byKeys, ([keys, same]) => {
+    const names = same.map(({ object }) => nameOf(object as KubernetesObject));
+    return `These keys of ${listed(names)} may affect capacity, and are not imported: ${keys}.`;
+  });
+}
+
 /** Names each object that the import does not use, such as a DaemonSet, a CronJob or a VerticalPodAutoscaler. */
 function unusedText(found: Found): readonly string[] {
   const kinds = Array.from(
@@ -130,27 +165,23 @@ function addPlaceholders(
   for (const each of serving)
     (each.compose?.isDatabase ? addDatabasePlaceholder : addPlaceholder)(draft, nameOf(each));
   // The latency of a load test already includes the calls.
-  for (const each of found.measurements.length === 0 ? serving : [])
-    addPlaceholderCalls(draft, nameOf(each), each.compose?.dependsOn.map(toScenarioName) ?? []);
+  const calls = new Map(
+    serving.map((each) => {
+      const { dependsOn = [], isDatabase } = each.compose ?? {};
+      return [nameOf(each), isDatabase || found.measurements.length > 0 ? [] : dependsOn.map(toScenarioName)];
+    }),
+  );
+  for (const [name, callees] of calls) addPlaceholderCalls(draft, name, callees);
   for (const [name, partitions] of consumers) addConsumerPlaceholder(draft, name, partitions);
-  // A load test chooses its own target, and its latency includes the other services.
-  if (entry !== undefined && found.measurements.length === 0)
-    found.warnings.push(...unreachedText(entry.name, serving, nameOf));
+  if (entry !== undefined) found.warnings.push(...unreachedText(entry.name, calls));
 }
 
-/** Names the services to which no `depends_on` leads from the entry point. */
-function unreachedText(
-  entry: string,
-  serving: readonly Workload[],
-  nameOf: (workload: Workload) => string,
-): readonly string[] {
+/** Names the services to which no call leads from the entry point. */
+function unreachedText(entry: string, calls: ReadonlyMap<string, readonly string[]>): readonly string[] {
   const reached = new Set([entry]);
   // The loop also visits the services that it adds.
-  for (const name of reached)
-    for (const { compose } of serving.filter((each) => nameOf(each) === name))
-      for (const next of compose?.isDatabase ? [] : (compose?.dependsOn ?? []))
-        reached.add(toScenarioName(next));
-  const others = [...new Set(serving.map(nameOf)).difference(reached)];
+  for (const name of reached) for (const callee of calls.get(name) ?? []) reached.add(callee);
+  const others = [...new Set(calls.keys()).difference(reached)];
   return others.length === 0
     ? []
     : [
@@ -159,8 +190,13 @@ function unreachedText(
 }
 
 /** Sets the size of the group, and returns whether it has got an autoscaler. */
-function applyAutoscaler(match: Match, autoscaler: Autoscaler | undefined): boolean {
+function applyAutoscaler(match: Match, stated: Autoscaler | undefined): boolean {
+  // Only a metric from outside the pods can start the first of them, and such metrics are left out.
+  const isFromZero = stated?.spec?.minReplicas === 0;
+  const autoscaler = isFromZero ? { ...stated, spec: { ...stated.spec, minReplicas: 1 } } : stated;
   setSize(match, autoscaler);
+  if (isFromZero)
+    match.guess(['nodes', match.group, 'count'], 'can be scaled to zero, but keeps one node here.');
   return autoscaler !== undefined && addAutoscaler(match, autoscaler);
 }
 
@@ -197,17 +233,23 @@ const consumes = (draft: Draft, group: string): boolean =>
       ),
     );
 
-function setSize({ workload, group, replicas, draft }: Match, autoscaler: Autoscaler | undefined): void {
+function setSize(
+  { workload, group, replicas, draft, guess }: Match,
+  autoscaler: Autoscaler | undefined,
+): void {
   const { minReplicas = 1, maxReplicas = Infinity } = autoscaler?.spec ?? {};
   const stated = workload.spec?.replicas ?? 1;
   const count = Math.min(maxReplicas, Math.max(minReplicas, Number(stated) || 0));
   const before = draft.get(['nodes', group, 'count']) ?? count;
   const traced = before === count ? '' : `; the traces show ${before}`;
   const origin =
-    count === stated
+    count === Number(stated)
       ? `the replicas of ${replicas ?? `the ${workload.kind}`}`
       : 'the nearest size that is allowed';
   draft.set(['nodes', group, 'count'], count, origin + traced);
+  if (!/^\d+$/.test(String(stated))) guess(['nodes', group, 'count'], 'has replicas that are not a number.');
+  else if (Number(stated) === 0 && autoscaler === undefined)
+    guess(['nodes', group, 'count'], 'has no replicas, but a group without an autoscaler needs a node.');
 }
 
 function setResources({ workload, group, draft, guess }: Match): void {
@@ -232,19 +274,17 @@ function setResources({ workload, group, draft, guess }: Match): void {
 
 /** `instead` holds parameters that replace the spec. */
 function addAutoscaler(
-  { group, draft, guess }: Match,
+  { group, main, draft, guess }: Match,
   { spec = {} }: Autoscaler,
   instead?: Readonly<Record<string, Written>>,
 ): boolean {
   const { minReplicas, maxReplicas, targetCPUUtilizationPercentage, behavior, metrics: all = [] } = spec;
-  const metrics = all.flatMap(({ resource, containerResource }) => {
-    const { name, target } = resource ?? containerResource ?? {};
-    return name === 'cpu' && target !== undefined ? { type: 'Resource', resource: { name, target } } : [];
-  });
-  if (metrics.length < all.length)
+  const metrics = all.map((each) => cpuMetricOf(each, main)).filter((each) => each !== undefined);
+  const leftOut = all.filter((each) => cpuMetricOf(each, main) === undefined).map(metricText);
+  if (leftOut.length > 0)
     guess(
       ['nodes', group, 'count'],
-      `is also scaled by metrics other than CPU, which are left out${metrics.length === 0 ? ', so the autoscaler is left out too' : ''}.`,
+      `is scaled by metrics that are not simulated. The import leaves out ${listed(leftOut)}${metrics.length === 0 ? ', and therefore the autoscaler' : ''}.`,
     );
   if (metrics.length === 0 && all.length > 0) return false;
   draft.set(['nodes', `${group}-autoscaler`], {
@@ -321,9 +361,12 @@ function preStopSecondsOf({ lifecycle }: Container) {
 
 function lifecycleOf({ workload, main }: Match) {
   const sleep = preStopSecondsOf(main);
+  // A pod is ready when all its containers are.
   const delay = Math.max(
-    main.readinessProbe?.initialDelaySeconds ?? 0,
-    main.startupProbe?.initialDelaySeconds ?? 0,
+    0,
+    ...containersOf(workload)
+      .flatMap(({ readinessProbe, startupProbe }) => [readinessProbe, startupProbe])
+      .map((probe) => probe?.initialDelaySeconds ?? 0),
   );
   const grace = workload.spec?.template?.spec?.terminationGracePeriodSeconds ?? 30;
   return { ready: `${delay}s`, preStop: `${sleep ?? 0}s`, gracePeriod: `${grace}s` };

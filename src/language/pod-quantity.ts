@@ -5,7 +5,7 @@
 import { fail, ok } from './expression.js';
 import type { Read } from './problem.js';
 
-const QUANTITY = /^(\d+(?:\.\d+)?|\.\d+)(e\d+)?\s*([A-Za-z]*)$/;
+const QUANTITY = /^(\d+(?:\.\d+)?|\.\d+)(e[+-]?\d+)?\s*([A-Za-z]*)$/;
 const CPU = 'an amount of CPU such as 250m, 0.5 or 2';
 const MEMORY = 'an amount of memory such as 512Mi or 1Gi';
 const CORES_MAX = 1024;
@@ -38,6 +38,8 @@ export function readMemory(text: string): Read<number> {
   const wrong = (hint?: string) => fail({ offset: 0 }, MEMORY, text, hint);
   const [, digits, exponent = '', unit = ''] = QUANTITY.exec(text.trim()) ?? [];
   if (digits === undefined) return wrong();
+  // Kubernetes prints an amount with a fraction of a byte, such as 1.2Gi, in thousandths.
+  if (unit === 'm' && Number(digits) >= 1000 * BINARY_UNITS.Mi) return readMemory(`${digits}e-3`);
   if (unit === 'm')
     return wrong(
       `m stands for a thousandth of a byte, so this is ${Number(`${digits}e-3`)} bytes; write ${digits}Mi`,

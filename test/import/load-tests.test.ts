@@ -143,7 +143,7 @@ test('manifests give a valid scenario with their settings and without their secr
   ])
     expect(text).toContain(part);
   expect(text).not.toContain('SECRET');
-  expect(text).toMatch(/params.cores.*count\s+guess: 3\s.*other than CPU/s);
+  expect(text).toMatch(/params.cores.*count\s+guess: 3\s.*leaves out memory/s);
   expect(found.problems).toMatchObject([{ line: 27, reason: 'the YAML is invalid' }]);
   expect(imported(read(MANIFESTS, SUMMARY))).toContain('target: shop-api');
 });

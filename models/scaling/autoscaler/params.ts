@@ -305,7 +305,7 @@ function checkTargets(p: Params, scaled: NamedGroup) {
     rule(
       p.like === KUBERNETES && p.min === 0,
       'min',
-      `at least 1, because Kubernetes does not scale from zero; like: ${KEDA} does`,
+      `at least 1, because ${KUBERNETES} does not scale from zero; a spec and like: ${KEDA} do`,
     ),
     rule(
       isKubernetes && p.adjustments !== undefined,

@@ -1,6 +1,6 @@
 /** Reads a HorizontalPodAutoscaler of Kubernetes (`autoscaling/v2`), or its `spec`, or its `behavior`. */
 import { type Given, SECOND } from '../../../src/model/index.js';
-import { isOfEachNode, readSignal, type Signal, type Target } from './signal.js';
+import { isOfEachNode, outlastsNodes, readSignal, type Signal, type Target } from './signal.js';
 import type { Behavior, Direction, Policy } from './stabilise.js';
 
 export interface Tracked {
@@ -77,14 +77,20 @@ export function readSpec(parameter: Given): Spec {
   if (named.json === undefined)
     named.fail('the name of the group to scale', 'name it here, or in the parameter group');
   const { name: group } = named.group(named.items()[0]!.text());
-  const min = optional(given.get('minReplicas'), (each) => each.count(1, SIZE_MAX)) ?? 1;
-  const max = given.get('maxReplicas').count(min, SIZE_MAX);
+  const min = optional(given.get('minReplicas'), (each) => each.count(0, SIZE_MAX)) ?? 1;
+  const max = given.get('maxReplicas').count(Math.max(1, min), SIZE_MAX);
   const tracked = given
     .get('metrics')
     .items()
     .map((each) => readMetric(each, group));
   const percent = optional(given.get('targetCPUUtilizationPercentage'), (each) => each.count(1)) ?? 80;
   if (tracked.length === 0) tracked.push(resource(given, `cpu(${group})`, percent / 100, 'ratio'));
+  if (min === 0 && !tracked.some(({ signal }) => outlastsNodes(signal, group)))
+    given
+      .get('minReplicas')
+      .fail(
+        'at least 1, because only an Object or External metric from outside the group can start its first node',
+      );
   return { group, min, max, tracked, behavior: optional(given.get('behavior'), readBehavior) };
 }
 

@@ -1,16 +1,21 @@
 /** Reads the services of a Compose file as workloads. See the Compose Specification, "Services" and "Deploy". */
-import { parseDocument } from 'yaml';
 import * as z from 'zod';
 import type { Json } from '../../kernel/json.js';
+import { listed } from '../../kernel/text.js';
 import type { Format, Found } from '../found.js';
 import { COMPOSE_SERVICE, type Workload } from './read.js';
+import { HARMLESS_IN_COMPOSE, unusedKeys } from './unused-keys.js';
+import { withoutNulls, yamlReader } from './yaml.js';
 
 const some = <Shape extends z.ZodRawShape>(shape: Shape) => z.object(shape).partial();
 
-/** A variable has its default value, as in `${REPLICAS:-2}`. */
-const text = z
-  .union([z.string(), z.number()])
-  .transform((value) => String(value).replace(/\$\{\w+:?-([^}]*)\}/g, '$1'));
+/** A variable has its default value, as in `${REPLICAS:-2}`. That may hold further variables. */
+function withDefaults(value: string): string {
+  const replaced = value.replace(/\$\{\w+:?-([^{}]*)\}/g, '$1');
+  return replaced === value ? value : withDefaults(replaced);
+}
+
+const text = z.union([z.string(), z.number()]).transform((value) => withDefaults(String(value)));
 const count = text.pipe(z.string().regex(/^\d+$/)).transform(Number);
 const amounts = some({ cpus: text, memory: text });
 
@@ -19,11 +24,17 @@ const service = some({
   ports: z.array(z.unknown()),
   depends_on: z.union([z.array(z.string()), z.record(z.string(), some({ condition: z.string() }))]),
   scale: count,
+  links: z.array(text),
   cpus: text,
+  cpu_quota: count,
+  cpu_period: count,
   mem_limit: text,
   mem_reservation: text,
   deploy: some({ replicas: count, resources: some({ limits: amounts, reservations: amounts }) }),
 });
+
+/** The default of `cpu_period` in Linux. */
+const CPU_PERIOD_US = 100_000;
 
 /** The images of the products that the model `database` stands for. */
 const DATABASE = /(^|\/)(postgres(ql)?|mysql|mariadb)(:[^/]*|@.*)?$/;
@@ -31,40 +42,56 @@ const DATABASE = /(^|\/)(postgres(ql)?|mysql|mariadb)(:[^/]*|@.*)?$/;
 const PROXY =
   /(^|\/)(nginx(-proxy|-unprivileged)?|openresty[\w-]*|haproxy|traefik|envoy|caddy|httpd|kong)(:[^/]*|@.*)?$/;
 
-export const compose: Format<string> = {
+export const composeYaml: Format<string> = {
   name: 'Compose YAML',
-  matches: (head) => /^services:/m.test(head),
-  start(file, found) {
-    const lines: string[] = [];
-    return { add: (line) => void lines.push(line), end: () => readServices(lines.join('\n'), file, found) };
-  },
+  // Any number of lines with other top-level keys may precede the services.
+  matches: (head) => /^"?(services|x-[\w.-]*|include|networks|volumes|configs|secrets)"?:/m.test(head),
+  start: (file, found) => yamlReader(file, found, (project) => readProject(project, file, found)),
 };
 
-function readServices(source: string, file: string, { manifests, problems }: Found): void {
-  const document = parseDocument(source, { merge: true, prettyErrors: false, logLevel: 'silent' });
-  const offset = document.errors[0]?.pos[0];
-  // The messages of the parsers are left out, because they may quote a secret.
-  if (offset !== undefined) {
-    problems.push({ file, line: source.slice(0, offset).split('\n').length, reason: 'the YAML is invalid' });
-    return;
-  }
-  const { services } = JSON.parse(JSON.stringify(document.toJS(), (_, value) => value ?? undefined));
+export const composeJson: Format<unknown> = {
+  name: 'Compose JSON',
+  matches: (first) =>
+    Object.values(Object(Object(first).services)).some((each) => Object(each).image || Object(each).build),
+  start: (file, found) => ({ add: (project) => readProject(project, file, found) }),
+};
+
+function readProject(project: unknown, file: string, { manifests, problems, warnings }: Found): void {
+  if (project === null) return;
+  const { services = {}, ...others } = withoutNulls(Object(project)) as { services?: object };
+  const report = (reason: string): void =>
+    void problems.push({
+      file,
+      line: undefined,
+      reason: `${reason}; import the output of docker compose config`,
+    });
+  const unused = unusedKeys(others, {}, HARMLESS_IN_COMPOSE);
+  if (Object.keys(services).length === 0) report('the Compose file has no services');
+  else if (unused.length > 0)
+    warnings.push(`${file}: these top-level keys are not imported: ${listed(unused)}.`);
   for (const [name, stated] of Object.entries(services)) {
-    const read = service.safeParse(stated);
-    if (read.success) manifests.push({ file, object: workloadOf(name, read.data) as Json });
-    else {
-      const key = read.error.issues[0]!.path.join('.') || 'its definition';
-      const reason = `the service ${name} is ignored, because ${key} cannot be read; import the output of docker compose config`;
-      problems.push({ file, line: undefined, reason });
-    }
+    const { data, error } = service.safeParse(stated);
+    if (error === undefined)
+      manifests.push({
+        object: workloadOf(name, data) as Json,
+        unused: unusedKeys(stated, data, HARMLESS_IN_COMPOSE),
+      });
+    else
+      report(
+        `the service ${name} is ignored, because ${error.issues[0]!.path.join('.') || 'its definition'} cannot be read`,
+      );
   }
 }
 
 function workloadOf(name: string, stated: z.infer<typeof service>): Workload {
-  const { image = '', ports = [], depends_on: needed = [], deploy } = stated;
+  const { image = '', ports = [], depends_on: needed = [], links = [], deploy } = stated;
   const { limits, reservations } = deploy?.resources ?? {};
+  const quota = stated.cpu_quota && (stated.cpu_quota / (stated.cpu_period || CPU_PERIOD_US)).toFixed(3);
   const resources = {
-    limits: { cpu: limits?.cpus ?? stated.cpus, memory: memoryOf(limits?.memory ?? stated.mem_limit) },
+    limits: {
+      cpu: limits?.cpus ?? stated.cpus ?? quota,
+      memory: memoryOf(limits?.memory ?? stated.mem_limit),
+    },
     requests: { cpu: reservations?.cpus, memory: memoryOf(reservations?.memory ?? stated.mem_reservation) },
   };
   // A service that must have completed, such as a migration, receives no calls.
@@ -79,7 +106,7 @@ function workloadOf(name: string, stated: z.infer<typeof service>): Workload {
       template: { spec: { containers: [{ name, resources }] } },
     },
     compose: {
-      dependsOn,
+      dependsOn: [...new Set([...dependsOn, ...links.map((link) => link.split(':')[0]!)])],
       hasPublishedPorts: ports.length > 0,
       hasWebPort: ports.some(isWebPort),
       isProxy: PROXY.test(image),

@@ -1,8 +1,8 @@
 /** Finds the workloads that run each service. A service may have several versions, each with its own workload. */
 import { pushTo } from '../../kernel/collect.js';
 import { listed } from '../../kernel/text.js';
-import { toScenarioName } from '../draft.js';
 import type { Found } from '../found.js';
+import { toScenarioName } from '../names.js';
 import type { Workload } from './read.js';
 
 const NAME_LABELS = [

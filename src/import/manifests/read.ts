@@ -1,16 +1,18 @@
 /** Reads Kubernetes objects from YAML and JSON. Of objects that the import does not use, only the names are kept. */
-import { parseDocument } from 'yaml';
 import * as z from 'zod';
 import type { Json } from '../../kernel/json.js';
 import type { Format, Found } from '../found.js';
+import { HARMLESS_IN_KUBERNETES, unusedKeys } from './unused-keys.js';
+import { withoutNulls, yamlReader } from './yaml.js';
 
 const some = <Shape extends z.ZodRawShape>(shape: Shape) => z.object(shape).partial();
 
 const quantity = z.union([z.string(), z.number()], { error: 'expected a number or a string' });
 const labels = z.record(z.string(), z.coerce.string());
 const amounts = some({ cpu: quantity, memory: quantity });
+const resources = some({ limits: amounts, requests: amounts });
 const probe = some({ initialDelaySeconds: z.number() });
-const metric = some({ name: z.string(), target: z.custom<Json>() });
+const target = some({ type: z.string(), averageUtilization: z.number(), averageValue: quantity });
 
 const metadata = some({
   name: z.string(),
@@ -24,7 +26,7 @@ const present = z.unknown().transform(() => true);
 
 const container = some({
   name: z.string(),
-  resources: some({ limits: amounts, requests: amounts }),
+  resources,
   restartPolicy: z.string(),
   readinessProbe: probe,
   startupProbe: probe,
@@ -73,10 +75,20 @@ const workload = some({
       spec: some({
         containers: z.array(container),
         initContainers: z.array(container),
+        resources,
         terminationGracePeriodSeconds: z.number(),
       }),
     }),
   }),
+});
+
+const metric = some({
+  type: z.string(),
+  resource: some({ name: z.string(), target }),
+  containerResource: some({ name: z.string(), container: z.string(), target }),
+  pods: present,
+  object: present,
+  external: present,
 });
 
 const autoscaler = some({
@@ -88,7 +100,7 @@ const autoscaler = some({
     maxReplicas: z.number(),
     targetCPUUtilizationPercentage: z.number(),
     behavior: z.custom<Json>(),
-    metrics: z.array(some({ resource: metric, containerResource: metric })),
+    metrics: z.array(metric),
   }),
 });
 
@@ -135,6 +147,7 @@ const service = some({ kind: z.string(), metadata, spec: some({ type: z.string()
 const other = some({ kind: z.string(), metadata: metadata.omit({ labels: true }) });
 
 export type Container = z.infer<typeof container>;
+export type Metric = z.infer<typeof metric>;
 export type Workload = z.infer<typeof workload> & { readonly compose?: ComposeFacts };
 export type Service = z.infer<typeof service>;
 export type Autoscaler = z.infer<typeof autoscaler>;
@@ -154,7 +167,7 @@ interface ComposeFacts {
 
 export const COMPOSE_SERVICE = 'Compose service';
 /** Knative also has a kind Service, which runs pods. */
-const CORE_SERVICE = 'v1 Service';
+export const CORE_SERVICE = 'v1 Service';
 
 const SCHEMAS = new Map<string | undefined, z.ZodType>([
   ['Deployment', workload],
@@ -238,12 +251,10 @@ function keep(object: unknown, file: string, found: Found, line?: number, listed
   else if (typeof kind !== 'string' && spec !== undefined)
     found.problems.push({ file, line, reason: 'an object is ignored, because it has no kind' });
   else if (typeof kind === 'string' && !IRRELEVANT.includes(kind)) {
-    // Kubernetes treats null as an absent value.
-    const stated: unknown = JSON.parse(
-      JSON.stringify({ ...(object as object), kind }, (_, value) => value ?? undefined),
-    );
+    const stated = withoutNulls({ ...(object as object), kind });
     const read = (SCHEMAS.get(kind) ?? other).safeParse(stated);
-    if (read.success) found.manifests.push({ file, object: read.data as Json });
+    if (read.success)
+      found.manifests.push({ object: read.data as Json, unused: unusedIn(stated, read.data) });
     else {
       const issue = read.error.issues[0]!;
       const expected = issue.code === 'invalid_type' ? `expected the type ${issue.expected}` : issue.message;
@@ -256,6 +267,23 @@ function keep(object: unknown, file: string, found: Found, line?: number, listed
   }
 }
 
+/** An init container that is no sidecar only delays the start, which the manifest does not state. */
+function unusedIn(stated: unknown, read: unknown): readonly string[] {
+  const [own, used] = [stated, read] as [Workload, Workload];
+  const keys = unusedKeys(own.spec, used.spec, HARMLESS_IN_KUBERNETES);
+  const hasInit = used.spec?.template?.spec?.initContainers?.some((each) => !isSidecar(each));
+  return hasInit ? [...keys, 'initContainers'] : keys;
+}
+
+/** An init container that restarts runs for the whole life of the pod. */
+const isSidecar = ({ restartPolicy }: Container): boolean => restartPolicy === 'Always';
+
+/** The containers that run beside each other. */
+export function containersOf({ spec }: Workload): readonly Container[] {
+  const { containers = [], initContainers = [] } = spec?.template?.spec ?? {};
+  return [...containers, ...initContainers.filter(isSidecar)];
+}
+
 export const kubernetesJson: Format<unknown> = {
   name: 'Kubernetes JSON',
   matches: (first) => ([first].flat()[0] as { apiVersion?: string } | null)?.apiVersion !== undefined,
@@ -264,26 +292,6 @@ export const kubernetesJson: Format<unknown> = {
 
 export const kubernetesYaml: Format<string> = {
   name: 'Kubernetes YAML',
-  matches: (head) => /^(- )?apiVersion:/m.test(head),
-  start(file, found) {
-    let lines: string[] = [];
-    let before = 0;
-    const end = () => {
-      const text = lines.join('\n');
-      const document = parseDocument(text, { merge: true, prettyErrors: false, logLevel: 'silent' });
-      const template = text.search(/^[^#"'\n]*\{\{/m);
-      const isTemplate = template >= 0 && /\{\{[^{}\n]*(\.Values|\.Release|\binclude)\b/.test(text);
-      const offset = isTemplate ? template : document.errors[0]?.pos[0];
-      // The parser's message is left out, because it may quote a secret.
-      const reason = isTemplate
-        ? 'this is a Helm template; import the output of helm template'
-        : 'the YAML is invalid';
-      if (offset !== undefined)
-        found.problems.push({ file, line: before + text.slice(0, offset).split('\n').length, reason });
-      const firstLine = before + 1;
-      [before, lines] = [before + lines.length + 1, []];
-      if (offset === undefined) keep(document.toJS(), file, found, firstLine);
-    };
-    return { add: (line) => void (/^---(\s|$)/.test(line) ? end() : lines.push(line)), end };
-  },
+  matches: (head) => /^(- )?("?apiVersion"?:|kind: [A-Z])/m.test(head),
+  start: (file, found) => yamlReader(file, found, (object, line) => keep(object, file, found, line)),
 };

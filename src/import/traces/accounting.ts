@@ -1,6 +1,7 @@
 /** Says what became of the spans, and why the traces may mislead. */
 import { formatCount, formatRatio } from '../../analysis/format.js';
 import { listed } from '../../kernel/text.js';
+import { toScenarioName } from '../names.js';
 import type { SpanStore } from './spans.js';
 import { MISCELLANEOUS, type System, servicesOf } from './system.js';
 
@@ -23,6 +24,14 @@ export function accountOf({ count, unreadable }: SpanStore, { spans, traces }: S
   );
   const used = `Used ${formatCount(spans.used)} of ${formatCount(count + unreadable, 'span')} in ${formatCount(traces, 'trace')}.`;
   return left.length === 0 ? used : `${used} Left out: ${listed(left)}.`;
+}
+
+/** Says which group stands for each service whose name cannot be recognised in that of the group. */
+export function renamingsOf({ services }: SpanStore, { names }: System): readonly string[] {
+  const renamed = [...services].filter(
+    (each) => /\P{ASCII}/u.test(each) || names.of(each) !== toScenarioName(each),
+  );
+  return renamed.map((each) => `The service ${each} is named ${names.of(each)}.`);
 }
 
 export function warningsAbout(system: System): readonly string[] {

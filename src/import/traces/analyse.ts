@@ -145,7 +145,7 @@ class Analysis {
   private nameOf(site: Site): string {
     const sites = this.visits.get(site.service);
     const isRare = sites !== undefined && sites.size > OPERATIONS_MAX && (sites.get(site) ?? 0) < FEW;
-    return isRare && site.peer === undefined ? MISCELLANEOUS : site.name;
+    return isRare && site.peer === undefined ? MISCELLANEOUS : this.system.names.of(site.name);
   }
 
   /** Adds a trace, which stands for `weight` requests. An incomplete trace gives arrivals, but no times. */

@@ -75,6 +75,7 @@ function readSpan(span: JaegerSpan, { processes }: Trace): Reading {
     parent: parent?.id ?? span.parentSpanID,
     links: references.filter((each) => each !== parent || (!each.isChild && references.length > 1)),
     service: process.serviceName,
+    namespace: tagOf(process.tags, 'service.namespace')?.toString(),
     instance: String(
       INSTANCE_KEYS.map((key) => tagOf(process.tags, key)).find((each) => each !== undefined) ?? '',
     ),

@@ -62,13 +62,14 @@ function readResource(
 ): void {
   const textOf = (name: string) => resource?.attributes?.find(({ key }) => key === name)?.value?.stringValue;
   const service = textOf('service.name') ?? 'unknown service';
+  const namespace = textOf('service.namespace');
   const instance = INSTANCE_KEYS.map(textOf).find((each) => each !== undefined) ?? '';
   readEach(scopeSpans ?? instrumentationLibrarySpans, ({ spans }) =>
-    store.addEach(spans, (span) => readSpan(span, service, instance)),
+    store.addEach(spans, (span) => readSpan(span, { service, namespace, instance })),
   );
 }
 
-function readSpan(span: OtlpSpan, service: string, instance: string): Reading {
+function readSpan(span: OtlpSpan, origin: Pick<Reading, 'service' | 'namespace' | 'instance'>): Reading {
   const attributes = new Attributes();
   for (const { key, value } of span.attributes ?? [])
     attributes.set(key, value?.stringValue ?? value?.intValue ?? value?.doubleValue ?? value?.boolValue);
@@ -85,7 +86,21 @@ function readSpan(span: OtlpSpan, service: string, instance: string): Reading {
   const duration = (Number(end.slice(0, -9)) - seconds) * 1e9 + Number(end.slice(-9)) - nanos;
   const { traceId: trace, spanId: id, parentSpanId: parent, name = '' } = span;
   const links = span.links?.map(({ traceId = '', spanId = '' }) => ({ trace: traceId, id: spanId }));
-  return { trace, id, parent, links, service, instance, name, seconds, nanos, duration, attributes };
+  const { service, namespace, instance } = origin;
+  return {
+    trace,
+    id,
+    parent,
+    links,
+    service,
+    namespace,
+    instance,
+    name,
+    seconds,
+    nanos,
+    duration,
+    attributes,
+  };
 }
 
 /** Protobuf writes a time that is not set as 0, or omits it. */

@@ -1,8 +1,11 @@
 /** The spans of all files in a compact form, by trace. No attribute values are kept except names and sizes. */
+import { formatCount } from '../../analysis/format.js';
 import { put } from '../../kernel/collect.js';
 import { hashOf } from '../../kernel/hash.js';
 import type { Duration, Instant } from '../../kernel/time.js';
+import { LimitError, SERVICES_MAX, SPANS_MAX } from '../limits.js';
 import { type ByPayload, isSize, PAYLOADS } from '../sizes.js';
+import { type Status, statusOfHttp, statusOfRpc } from '../status.js';
 
 export type SpanKind = 'internal' | 'server' | 'client' | 'producer' | 'consumer';
 
@@ -65,10 +68,10 @@ export class Attributes {
   proxy: string | undefined;
   isFollowUp = false;
   isHttp = false;
-  hasStatusCode = false;
   isError = false;
-  /** Set for a status such as 404, which is a regular response although client spans mark it as an error. */
-  isAnswer = false;
+  /** The status codes of HTTP and of an RPC. That of the RPC counts, because gRPC sends its errors with the status 200. */
+  httpStatus: Status | undefined;
+  rpcStatus: Status | undefined;
 
   set(key: string, value: unknown): void {
     switch (key) {
@@ -87,22 +90,31 @@ export class Attributes {
       case 'db.type':
         this.database = String(value);
         break;
+      case 'server.service.name':
+      case 'service.peer.name':
       case 'peer.service':
         this.peer = String(value);
         break;
       case 'server.address':
       case 'net.peer.name':
-        // Only the first label of a host name is the name of a service.
-        this.host = /^(?!localhost)[a-z][\w-]*(?=\.|$)/i.exec(String(value))?.[0];
+        this.host = serviceAt(String(value));
         break;
       case 'http.request.method':
         this.isHttp = true;
         break;
       case 'http.response.status_code':
       case 'http.status_code':
-        this.hasStatusCode = true;
-        this.isError ||= Number(value) >= 500;
-        this.isAnswer = Number(value) >= 400 && Number(value) < 500 && Number(value) !== 429;
+        this.httpStatus = statusOfHttp(Number(value));
+        break;
+      case 'rpc.status_code':
+      case 'rpc.response.status_code':
+      case 'rpc.grpc.status_code':
+      case 'rpc.connect_rpc.error_code':
+      case 'grpc.status_code':
+        this.rpcStatus = statusOfRpc(String(value));
+        break;
+      case 'error.type':
+        this.isError ||= Boolean(value);
         break;
       case 'error':
         this.isError ||= value !== false && value !== 'false';
@@ -133,6 +145,19 @@ export class Attributes {
   }
 }
 
+/** Within a cluster, the first label of a host name is the service. Elsewhere it may be as common as `api`, and needs the second. */
+function serviceAt(host: string): string | undefined {
+  const labels = /^(?!localhost)[a-z][\w.-]*$/i.test(host) ? host.split('.') : [];
+  const isShort = labels.length < 3 || /\.(svc|local|internal|consul)(\.|$)/.test(host);
+  return isShort ? labels[0] : `${labels[0]}.${labels[1]}`;
+}
+
+function outcomeOf({ isError, isHttp, httpStatus, rpcStatus }: Attributes, kind: SpanKind): Span['outcome'] {
+  const status = rpcStatus ?? httpStatus;
+  if (status === 'error' || (isError && status !== 'answer')) return 'error';
+  return kind === 'client' && isHttp && status === undefined ? 'aborted' : 'ok';
+}
+
 /** The keys of the OpenTelemetry semantic conventions (new and old), of Zipkin and of Envoy. */
 const SIZES = {
   requestSize: [
@@ -159,7 +184,7 @@ const SIZE_FIELDS = new Map(PAYLOADS.flatMap((field) => SIZES[field].map((key) =
 
 /** The keys of the OpenTelemetry semantic conventions for messaging (old and new), of OpenTracing and of Brave. */
 const MESSAGING = {
-  system: ['messaging.system'],
+  system: ['messaging.system.name', 'messaging.system'],
   operation: ['messaging.operation', 'messaging.operation.type'],
   destination: [
     'messaging.destination.name',
@@ -172,6 +197,7 @@ const MESSAGING = {
     'jms.topic',
   ],
   routingKey: [
+    'rabbitmq.destination.routing_key',
     'messaging.rabbitmq.destination.routing_key',
     'messaging.rabbitmq.routing_key',
     'rabbit.routing_key',
@@ -228,6 +254,8 @@ export interface Reading {
   readonly id: string;
   readonly parent: string | undefined;
   readonly service: string;
+  /** Services in different namespaces may have the same name. */
+  readonly namespace: string | undefined;
   readonly instance: string;
   readonly name: string;
   readonly links?: readonly Link<string>[] | undefined;
@@ -238,8 +266,11 @@ export interface Reading {
   readonly attributes: Attributes;
 }
 
-/** Jaeger omits the leading zeros of ids, and the other formats keep them. */
-const plainId = (text: string): string => (text[0] === '0' ? text.replace(/^0+/, '') : text);
+/** Hexadecimal ids may be in either case, and Jaeger omits their leading zeros. Ids in base64 end with `=`. */
+function plainId(text: string): string {
+  const id = text.endsWith('=') ? text : text.toLowerCase();
+  return id[0] === '0' ? id.replace(/^0+/, '') : id;
+}
 
 /** Hashes an id to a small integer, which V8 stores without an allocation. */
 const idOf = (text: string): number => hashOf(plainId(text)) >>> 2 || 1;
@@ -266,6 +297,7 @@ export class SpanStore {
   readonly sampling = new Map<string, number>();
   private readonly sites = new Map<string, Site[]>();
   private readonly instances = new Map<string, number>();
+  private readonly namespaces = new Map<string, string>();
   private firstSecond: number | undefined;
 
   /** Adds the span that `read` returns for each item. Throws the first error after the last item. */
@@ -294,13 +326,12 @@ export class SpanStore {
       typeof (attributes.peer ?? '') !== 'string'
     )
       throw new Error('the name of a span or of its service is not a string');
-    const { isError, isHttp, hasStatusCode, isFollowUp, sampling = 0, messaging } = attributes;
+    const { isFollowUp, sampling = 0, messaging } = attributes;
     const trace = plainId(reading.trace);
     const instance = reading.instance || (attributes.proxy ?? '');
     const site = this.siteOf(reading);
     const hasStart = seconds + nanos >= 0 && seconds < SECONDS_MAX;
     if (hasStart) this.firstSecond ??= seconds;
-    const isAborted = site.kind === 'client' && isHttp && !hasStatusCode;
     const span: Span = {
       id: idOf(id),
       parent: /^0*$/.test(parent ?? '') ? 0 : idOf(parent!),
@@ -308,7 +339,7 @@ export class SpanStore {
       instance: this.instances.get(instance) ?? put(this.instances, instance, this.instances.size),
       start: hasStart ? (seconds - this.firstSecond!) * 1e9 + nanos : Number.NaN,
       duration: duration >= 0 && duration < DURATION_MAX ? duration : Number.NaN,
-      outcome: isError && !attributes.isAnswer ? 'error' : isAborted ? 'aborted' : 'ok',
+      outcome: outcomeOf(attributes, site.kind),
       isFollowUp,
       links:
         links.length === 0
@@ -320,10 +351,22 @@ export class SpanStore {
     };
     if (sampling > 0 && sampling <= 1) this.sampling.set(trace, sampling);
     (this.traces.get(trace) ?? put(this.traces, trace, [])).push(span);
-    this.count++;
+    if (++this.count > SPANS_MAX)
+      throw new LimitError(
+        `the files have more than ${formatCount(SPANS_MAX)} spans; import a shorter period`,
+      );
   }
 
-  private siteOf({ service, name: given, attributes, links = [] }: Reading): Site {
+  /** The first service of a name keeps it. Those in other namespaces are named as Istio names them. */
+  private serviceOf({ service, namespace }: Reading): string {
+    if (!namespace) return service;
+    const first = this.namespaces.get(service) ?? put(this.namespaces, service, namespace);
+    return namespace === first ? service : `${service}.${namespace}`;
+  }
+
+  private siteOf(reading: Reading): Site {
+    const { name: given, attributes, links = [] } = reading;
+    const service = this.serviceOf(reading);
     const { route, operation, database, host, messaging } = attributes;
     const full = operation ?? (route === undefined || given.includes(route) ? given : `${given} ${route}`);
     const name = this.sites.has(full) ? full : withoutIds(full);
@@ -343,7 +386,10 @@ export class SpanStore {
         site.destination === destination &&
         site.isReceive === isReceive,
     );
-    if (known === undefined) this.services.add(service);
+    if (known === undefined && this.services.add(service).size > SERVICES_MAX)
+      throw new LimitError(
+        `the traces have more than ${formatCount(SERVICES_MAX)} services; import a part of the system`,
+      );
     return known ?? named[named.push({ service, name, kind, peer, broker, destination, isReceive }) - 1]!;
   }
 }
@@ -355,6 +401,7 @@ export function readEach<T>(items: readonly T[] | undefined | null, read: (item:
     try {
       read(item);
     } catch (error) {
+      if (error instanceof LimitError) throw error;
       first ??= error;
     }
   if (first !== undefined) throw first;

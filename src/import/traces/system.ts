@@ -2,7 +2,7 @@
 
 import { put } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
-import { toScenarioName } from '../draft.js';
+import { Names } from '../names.js';
 import { SizeCounts } from '../sizes.js';
 import type { Interval } from './link.js';
 
@@ -28,8 +28,8 @@ export class Service {
     readonly broker?: 'queue' | 'log',
   ) {}
 
-  operation(text: string): Operation {
-    const name = toScenarioName(text);
+  /** @param name a result of `System.names` */
+  operation(name: string): Operation {
     return this.operations.get(name) ?? put(this.operations, name, new Operation(this, name));
   }
 
@@ -182,6 +182,7 @@ export interface Entry {
 }
 
 export class System {
+  readonly names = new Names();
   readonly services = new Map<string, Service>();
   readonly entries = new Map<Service, Entry>();
   readonly topics = new Map<string, Topic>();
@@ -199,7 +200,7 @@ export class System {
   waited: Duration = 0;
 
   service(text: string): Service {
-    const name = toScenarioName(text);
+    const name = this.names.of(text);
     return this.services.get(name) ?? put(this.services, name, new Service(name));
   }
 

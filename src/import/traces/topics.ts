@@ -1,6 +1,5 @@
 /** Finds the topic of each published and each consumed message. */
 import { greatest, put, sumOf } from '../../kernel/collect.js';
-import { toScenarioName } from '../draft.js';
 import type { Site } from './spans.js';
 import { Service, type System, Topic } from './system.js';
 import type { Delivery } from './visits.js';
@@ -40,15 +39,15 @@ export class Topics {
   }
 
   ofPublisher(site: Site): Topic {
-    const { topics } = this.system;
+    const { topics, names } = this.system;
     const consumer = this.consumers.get(site);
-    const name = toScenarioName(
+    const name = names.of(
       site.destination ?? consumer?.destination ?? `${(consumer ?? site).service} messages`,
     );
     const log = [site.broker, consumer?.broker].find((each) => LOGS.test(each ?? ''));
     if (topics.has(name)) return topics.get(name)!;
     // A consumer group reads one log, so all logs share a node group.
-    if (log !== undefined) this.log ??= new Service(toScenarioName(log), 'log');
+    if (log !== undefined) this.log ??= new Service(names.of(log), 'log');
     const broker = log === undefined ? new Service(name, 'queue') : this.log!;
     return put(topics, name, new Topic(broker.operation(name)));
   }

@@ -47,6 +47,7 @@ function readSpan(span: ZipkinSpan): Reading {
     attributes,
     parent: span.parentId,
     service: local?.serviceName ?? 'unknown service',
+    namespace: tags['service.namespace'],
     instance: tags['service.instance.id'] ?? local?.ipv4 ?? local?.ipv6 ?? '',
     seconds: Math.floor(timestamp / 1e6),
     nanos: (timestamp % 1e6) * 1e3,

@@ -119,9 +119,36 @@ test.each([
 
 test.each([
   [{ min: 0, metric: 'cpu(worker)', target: '50%' }, '0', /a group without nodes has no cpu/],
-  [{ like: 'kubernetes@1.34', min: 0 }, '0', /keda@2.15 does/],
+  [{ like: 'kubernetes@1.34', min: 0 }, '0', /keda@2.15 do$/],
   [{ pollingInterval: '5s' }, '5s', /only with like: keda/],
   [{ ...KEDA, min: 1 }, '1min', /only with min: 0/],
   [{ ...KEDA, activation: '5s' }, '5s', /a number such as 10/],
   [{ ...KEDA, activation: [1, 2] }, '[1,2]', /one value for each metric/],
 ])('%o is refused', (params, at, expected) => expectProblemAt(textOf(QUEUE, params), at, expected));
+
+const hpaOn = (metric: object): object => ({
+  metric: undefined,
+  target: undefined,
+  spec: {
+    minReplicas: 0,
+    maxReplicas: 10,
+    metrics: [metric],
+    behavior: { scaleDown: { stabilizationWindowSeconds: 30 } },
+  },
+});
+
+test('a spec with minReplicas 0 starts consumers on an external metric, and removes them again', () => {
+  const external = {
+    metric: { name: 'backlog(worker)' },
+    target: { type: 'AverageValue', averageValue: 10 },
+  };
+  const { sizes, done, unfinished } = run(QUEUE, hpaOn({ type: 'External', external }));
+  // The decision at 75 s sees the 20 messages of 70 s.
+  expect(sizes).toMatch(/^0@0 2@75 .*0@1\d\d$/);
+  expect([done.length, unfinished]).toEqual([60, 0]);
+});
+
+test('a spec with minReplicas 0 and only a metric of its pods is refused', () => {
+  const resource = { name: 'cpu', target: { type: 'Utilization', averageUtilization: 60 } };
+  expectProblemAt(textOf(QUEUE, hpaOn({ type: 'Resource', resource })), '0,"maxReplicas', /External metric/);
+});
