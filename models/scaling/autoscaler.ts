@@ -78,12 +78,9 @@ function nextSize(state: Deciding, samples: readonly Sample[], ctx: Ctx): number
   const deployment = control.deployment(plan.group)!;
   const now = control.now();
   const live = deployment.instances().filter(({ phase }) => phase !== 'terminating');
-  const counts = {
-    current: deployment.desired,
-    existing: live.length,
-    ready: live.filter(({ phase }) => phase === 'ready').length,
-  };
-  const { current } = counts;
+  const current = deployment.desired;
+  const ready = live.filter(({ phase }) => phase === 'ready').length;
+  const counts = { current, existing: live.length, ready };
   // The autoscaler of Kubernetes crosses zero only with `minReplicas: 0`. KEDA does that itself.
   const needsNode = plan.isKubernetes && params.spec?.min !== 0;
   const rules = { ...plan, min: Math.max(Number(needsNode), minAt(now, plan.min, params)) };

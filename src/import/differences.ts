@@ -1,5 +1,5 @@
 /**
- * Compares the error rate, the percentiles and the calls per request of a brief run with the measurements.
+ * Compares the error rate, the percentiles and the calls per request of a run with the measurements.
  *
  * A difference counts only if it is large, and if the sampling errors of both sides cannot explain it.
  */

@@ -23,7 +23,7 @@ export interface Measurement {
   readonly mean: Duration | undefined;
   /** The known quantiles in ascending order. */
   readonly quantiles: readonly Quantile[];
-  /** Evenly spaced quantiles, if the data is more detailed than `quantiles`. */
+  /** Ascending latencies that each stand for an equal share of the requests. A load test with any quantile has them. */
   readonly sample?: readonly Duration[] | undefined;
   /** Each is a size or a distribution, in the notation of scenario files. */
   readonly sizes?: ByPayload<string>;
@@ -60,7 +60,7 @@ export class Found {
     [];
   /** Sentences that explain why the data may be misleading. */
   readonly warnings: string[] = [];
-  /** The sentences that say what became of the spans and rows, and the results of the import's brief run. */
+  /** The sentences that say what became of the spans and rows, and the results of the import's run. */
   readonly account: string[] = [];
   readonly comparisons: Comparison[] = [];
   /** The other statistics that were compared with that run, and that differ nowhere. */

@@ -4,13 +4,14 @@ import { UsageError } from '../kernel/thrown.js';
 import { didYouMean, oneOf } from '../language/suggest.js';
 import { Draft } from './draft.js';
 import type { Found } from './found.js';
-import { applyLoadTests } from './load-tests/apply.js';
+import { applyLoadTests, slowestOf } from './load-tests/apply.js';
 import { applyManifests } from './manifests.js';
 import { assumePolicies } from './policies.js';
 import { reconcile } from './reconcile.js';
 import type { Simulation } from './simulation.js';
 import { accountOf, hasWork, renamingsOf, warningsAbout } from './traces/accounting.js';
 import { analyse } from './traces/analyse.js';
+import { quantileOf } from './traces/measurement.js';
 import { writeGroups } from './traces/write-groups.js';
 import { writeSizes } from './traces/write-sizes.js';
 import { writeSteps } from './traces/write-steps.js';
@@ -29,7 +30,7 @@ export type ImportOptions = { readonly [K in keyof typeof STATED]?: readonly str
   readonly name: string;
   /** The share of the requests that were traced. */
   readonly sampling?: number | undefined;
-  /** Simulates a scenario briefly. Returns `undefined` if it is invalid. */
+  /** Runs a scenario once. Returns `undefined` if it is invalid. */
   readonly simulate?: (text: string) => Simulation | undefined;
 };
 
@@ -65,7 +66,8 @@ export function draftOf(found: Found, options: ImportOptions): Draft {
   found.warnings.push(...writeSizes(draft, system, loadTest?.sizes));
   writeSteps(draft, system);
   guessCounts(draft);
-  assumePolicies(draft);
+  const traced = Array.from(system.entries.values(), ({ latencies }) => quantileOf(latencies, 1) ?? 0);
+  assumePolicies(draft, Math.max(...traced, loadTest === undefined ? 0 : slowestOf(loadTest)));
   reconcile(draft, found, system, loadTest, (omitted) => options.simulate?.(draft.text(omitted)));
   const unread = [...new Set(found.problems.map(({ file }) => file.replace(/.*[\\/]/, '')))];
   if (unread.length > 0) found.warnings.push(`Some or all of ${listed(unread, 3)} could not be imported.`);

@@ -4,6 +4,7 @@ import { put } from '../kernel/collect.js';
 import { HEAD_LINES } from '../language/table/table.js';
 import { JSON_FORMATS, TEXT_FORMATS } from './formats.js';
 import type { Format, Found, Reader } from './found.js';
+import { inMebibytes, JSON_BYTES_MAX, LimitError } from './limits.js';
 import { refusalOfJson, refusalOfText } from './refusals.js';
 
 const PROBLEMS_MAX = 10;
@@ -15,6 +16,7 @@ const PROBLEMS_MAX = 10;
 export class FileReader {
   private mode: 'unknown' | 'json lines' | 'json document' | 'text' = 'unknown';
   private held: string[] = [];
+  private heldLength = 0;
   private lines = 0;
   private problems = 0;
   private textReader: Reader<string> | undefined;
@@ -33,7 +35,7 @@ export class FileReader {
     if (this.mode === 'unknown' && text.trim() !== '') this.mode = this.modeOf(text);
     if (this.mode === 'json lines') this.jsonLine(text, this.lines);
     else if (this.textReader !== undefined) this.guarded(this.lines, () => this.textReader!.add(text));
-    else if (this.held.push(text) >= HEAD_LINES && this.mode === 'text') this.beginText();
+    else if (this.hold(text) >= HEAD_LINES && this.mode === 'text') this.beginText();
     // If the second line is a complete document, the file is JSON lines and its first line is broken.
     else if (
       this.mode === 'json document' &&
@@ -44,6 +46,11 @@ export class FileReader {
       this.mode = 'json lines';
       for (const [i, each] of this.held.splice(0).entries()) this.jsonLine(each, i + 1);
     }
+  }
+
+  /** Whether the lines so far begin one JSON document, which is parsed at the end. */
+  get isDocument(): boolean {
+    return this.mode === 'json document' && this.held.length > 2;
   }
 
   /** If the rest of the file could not be read, `broken` gives the reason. */
@@ -66,6 +73,13 @@ export class FileReader {
         line: undefined,
         reason: `${problems - PROBLEMS_MAX} more lines could not be read`,
       });
+  }
+
+  /** Returns the number of lines that are held. */
+  private hold(text: string): number {
+    this.heldLength += text.length + 1;
+    checkLength(this.heldLength);
+    return this.held.push(text);
   }
 
   private modeOf(line: string) {
@@ -122,6 +136,7 @@ export class FileReader {
     try {
       read();
     } catch (error) {
+      if (error instanceof LimitError) throw error;
       const isShape = error instanceof TypeError || !(error instanceof Error);
       this.report(line, isShape ? 'the data does not have the structure of its format' : error.message);
     }
@@ -130,6 +145,14 @@ export class FileReader {
   private report(line: number | undefined, reason: string): void {
     if (++this.problems <= PROBLEMS_MAX) this.found.problems.push({ file: this.file, line, reason });
   }
+}
+
+/** Throws {@link LimitError} if a text of this length cannot be parsed as a whole. */
+export function checkLength(length: number): void {
+  if (length > JSON_BYTES_MAX)
+    throw new LimitError(
+      `a JSON document or a line is larger than ${inMebibytes(JSON_BYTES_MAX)}; split it into several files, or write one export on each line`,
+    );
 }
 
 function parsed(text: string): unknown {

@@ -1,5 +1,5 @@
 /**
- * Compares a brief run of the imported scenario with the measurements from which it came.
+ * Compares a run of the imported scenario with the measurements from which it came.
  *
  * Steps are independent of each other, but real calls may not be: the last of several parallel calls may do extra work.
  * The steps then use the right amount of resources, but their latency is too short.
@@ -69,6 +69,10 @@ export function reconcile(
   });
   if (padded.length > 0) writeSteps(draft, system);
   const last = (padded.length > 0 && simulate()) || first;
+  if (last.isStopped)
+    found.warnings.push(
+      'The scenario is too large for a whole run here, so the comparison covers only the start of one.',
+    );
   const runWithout = withoutAutoscalers(draft, simulate);
   for (const each of all) {
     const { name, samples, measured, subject, operation } = each;

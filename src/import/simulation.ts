@@ -1,4 +1,4 @@
-/** What the import reads from a brief run of its scenario. */
+/** What the import reads from the first run of its scenario. */
 import type { Counts } from '../analysis/stats/share-interval.js';
 import type { Duration } from '../kernel/time.js';
 
@@ -6,6 +6,8 @@ import type { Duration } from '../kernel/time.js';
 export type Subject = { readonly target: string; readonly operation?: string } | { readonly done: string };
 
 export interface Simulation {
+  /** Whether the run reached its limit of events before its end. */
+  readonly isStopped: boolean;
   of(subject: Subject): Simulated | undefined;
   /** The attempts that one node group sent to another, and the requests that the caller received. */
   calls(caller: string, callee: string): { readonly attempts: number; readonly requests: number };

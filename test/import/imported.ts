@@ -1,6 +1,6 @@
 /** Imports texts as files, and builds small traces. */
 import { parse } from 'yaml';
-import { briefRun } from '../../src/experiment/search/calibrate/brief-run.js';
+import { importRun } from '../../src/experiment/import-run.js';
 import { Found } from '../../src/import/found.js';
 import { draftOf, type ImportOptions } from '../../src/import/import.js';
 import { FileReader } from '../../src/import/read-file.js';
@@ -203,11 +203,12 @@ export const FORMATS = [
 /** The option `simulate` that the command passes. */
 export function simulate(text: string) {
   const read = parsed(text);
-  return read.ok ? briefRun(read.scenario, models) : undefined;
+  return read.ok ? importRun(read.scenario, models) : undefined;
 }
 
 /** A value of the option `simulate` whose runs give only mean latencies. */
 export const withMeans = (meanOf: (subject: Subject) => number) => (): Simulation => ({
+  isStopped: false,
   of: (subject) => ({ mean: meanOf(subject), succeeded: 0, quantile: () => Number.NaN, failures: undefined }),
   calls: () => ({ attempts: 0, requests: 0 }),
 });

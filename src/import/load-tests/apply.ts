@@ -2,16 +2,21 @@
 import { formatCount, formatRate } from '../../analysis/format.js';
 import { listed } from '../../kernel/text.js';
 import { UsageError } from '../../kernel/thrown.js';
+import type { Duration } from '../../kernel/time.js';
 import { durationNotation } from '../../language/quantity-format.js';
 import { Commented, type Draft } from '../draft.js';
-import { fitDistribution } from '../fit.js';
+import { timeText } from '../fit.js';
 import type { Found, Measurement } from '../found.js';
 import { addEntry, hasTraces } from '../placeholder.js';
 import { NO_BYTES, PAYLOADS } from '../sizes.js';
-import { latencyText, sampleFrom } from './latencies.js';
+import { fitHistogram } from './histogram-fit.js';
+import { latencyText } from './latencies.js';
 
 const rounded = (value: number): number => Number(value.toPrecision(3));
 const nameOf = ({ source, tool }: Measurement): string => `${source.split(/[\\/]/).at(-1)} (${tool})`;
+
+/** The longest latency that a load test shows. */
+export const slowestOf = ({ sample, mean = 0 }: Measurement): Duration => sample?.at(-1) ?? mean;
 
 /** Returns the measurement that was used, if there is any. */
 export function applyLoadTests(draft: Draft, found: Found): Measurement | undefined {
@@ -45,7 +50,7 @@ function described(measurement: Measurement): string {
 }
 
 function addService(draft: Draft, name: string, measurement: Measurement): void {
-  const { requests, failed = 0, quantiles, mean, sizes = {} } = measurement;
+  const { requests, failed = 0, quantiles, sample, mean, sizes = {} } = measurement;
   for (const key of PAYLOADS)
     if ((sizes[key] ?? NO_BYTES) !== NO_BYTES)
       draft.set(
@@ -53,19 +58,23 @@ function addService(draft: Draft, name: string, measurement: Measurement): void 
         sizes[key],
         'measured; it takes time only if you state a bandwidth',
       );
-  const known = quantiles.length > 1 || mean === undefined ? quantiles : [{ quantile: 0.5, value: mean }];
-  if (known.length === 0) return;
-  if (known.every(({ value }) => value === 0))
+  if (sample === undefined && mean === undefined) return;
+  if (slowestOf(measurement) === 0)
     throw new UsageError(
       `the scenario would have no work, because every latency in ${nameOf(measurement)} is 0`,
     );
-  const time = fitDistribution(measurement.sample ?? sampleFrom(known, requests));
+  const time = sample === undefined ? `exponential(${timeText(mean!)})` : fitHistogram(sample);
   const wait = new Commented(
     requests > 1 ? `wait measured(${time}, n=${requests})` : `wait ${time}`,
     'the whole latency, with any waiting at the measured load',
   );
   const fail = failed > 0 ? [`fail ${rounded((100 * failed) / requests)}% of ${requests}`] : [];
   draft.set(['nodes', name, 'params', 'operations'], [wait, ...fail]);
+  if (sample === undefined || (measurement.isSummary && quantiles.length < 2))
+    draft.guess(
+      ['nodes', name, 'params', 'operations', '0'],
+      `${nameOf(measurement)} has too few percentiles to show the tail of the latency, so an exponential one is assumed.`,
+    );
   if (measurement.profile !== undefined)
     draft.guess(
       ['nodes', name, 'params', 'operations', '0'],

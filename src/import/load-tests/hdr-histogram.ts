@@ -4,7 +4,8 @@ import { log, pow } from '../../kernel/math.js';
 import { listed } from '../../kernel/text.js';
 import { MILLISECOND } from '../../kernel/time.js';
 import type { Format, Quantile } from '../found.js';
-import { interpolated, Latencies, quantilesFor, sampleFrom } from './latencies.js';
+import { interpolated, Latencies, quantilesFor } from './latencies.js';
+import { sampleOf } from './summary-sample.js';
 
 /** A global of Node and of browsers. */
 declare const atob: (base64: string) => string;
@@ -118,9 +119,15 @@ export const hdrPercentiles: Format<string> = {
         );
         const quantiles = quantilesFor(requests).map((quantile) => ({
           quantile,
-          value: interpolated(known, quantile),
+          value: Math.max(interpolated(known, quantile), rows[0]!.value),
         }));
-        const sample = sampleFrom(known, requests);
+        const sample = sampleOf({
+          requests,
+          quantiles: known,
+          mean,
+          min: rows[0]!.value,
+          max: rows.at(-1)!.value,
+        });
         found.measurements.push({
           source: file,
           tool: 'HdrHistogram percentiles',

@@ -4,6 +4,7 @@ import { greatest, put, sumOf } from '../../kernel/collect.js';
 import { listed } from '../../kernel/text.js';
 import { MILLISECOND } from '../../kernel/time.js';
 import type { Found, Measurement } from '../found.js';
+import { JMETER_SAMPLES_MAX, LimitError } from '../limits.js';
 import { SizeCounts } from '../sizes.js';
 import { type Users, withUsers } from './closed-loop.js';
 import type { Row } from './csv.js';
@@ -67,7 +68,10 @@ export class Samples {
     if (row.number('samplecount') > 1) throw new Error('the row is the sum of several samples');
     const name = row.text('threadname') ? `${row.text('hostname')} ${row.text('threadname')}` : '';
     this.allThreads = Math.max(this.allThreads, row.number('allthreads') || 0);
-    this.count++;
+    if (++this.count > JMETER_SAMPLES_MAX)
+      throw new LimitError(
+        `the file has more than ${formatCount(JMETER_SAMPLES_MAX)} samples; import a shorter period`,
+      );
     if (isInRequest || isSubResult(sample, this.threads.get(name)?.at(-1))) this.subResults++;
     else if (!row.text('responsemessage')?.includes('in transaction : 0,'))
       (this.threads.get(name) ?? put(this.threads, name, [])).push(sample);

@@ -7,7 +7,8 @@ import { calendarUnitOf, secondsOf } from '../../language/table/times.js';
 import type { Format, Found, Measurement, RatePoint } from '../found.js';
 import { sizeText } from '../sizes.js';
 import { csvReader, hasTitle, layoutIn } from './csv.js';
-import { arrivalsOf, Latencies, sampleBetween, unsteady } from './latencies.js';
+import { arrivalsOf, Latencies, unsteady } from './latencies.js';
+import { sampleOf } from './summary-sample.js';
 
 type Values = Readonly<Record<string, number | undefined>>;
 type Tags = Readonly<Record<string, string | undefined>>;
@@ -45,41 +46,65 @@ const sizesOf = (totalOf: (metric: string) => number | undefined, requests: numb
   responseSize: sizeText(Number(totalOf('data_received')) / requests),
 });
 
-/** `--summary-export` has the values in each metric, and `handleSummary` has them under `values`. */
+interface Summary {
+  readonly metrics?: Readonly<Record<string, { readonly values?: Values } | undefined>>;
+  readonly config?: { readonly duration?: number };
+  readonly results?: { readonly metrics?: readonly { readonly name: string; readonly values?: Values }[] };
+}
+
+/**
+ * `--summary-export` has the values in each metric, and `handleSummary` has them under `values`. The machine-readable summary
+ * has a list of metrics, and the duration in seconds in place of the rates.
+ */
+function metricsOf(item: unknown): Readonly<Record<string, Values | undefined>> {
+  const { metrics = {}, results, config } = Object(item) as Summary;
+  if (!Array.isArray(results?.metrics))
+    return Object.fromEntries(
+      Object.entries(Object(metrics) as typeof metrics).map(([name, each]) => [
+        name,
+        each?.values ?? (each as Values),
+      ]),
+    );
+  return Object.fromEntries(
+    results.metrics.map((each) => {
+      const { count, matches } = each?.values ?? {};
+      return [each?.name, { ...each?.values, rate: count / Number(config?.duration), passes: matches }];
+    }),
+  );
+}
+
 export const k6Summary: Format<unknown> = {
   name: 'k6 summary',
   matches: (first) =>
     ['http_req_duration', 'iteration_duration', 'data_sent'].some(
-      (name) => (first as { metrics?: Values } | null)?.metrics?.[name] !== undefined,
+      (name) => metricsOf(first)[name] !== undefined,
     ),
   start: (file, found) => ({
     add(item) {
-      const { metrics } = item as { metrics: Record<string, { values?: Values } | undefined> };
-      const of = (name: string) => (metrics[name]?.values ?? metrics[name] ?? {}) as Values;
+      const metrics = metricsOf(item);
+      const of = (name: string): Values => metrics[name] ?? {};
       checkProtocols(Object.keys(metrics), file, found);
       const duration = of('http_req_duration');
       const { count: requests = 0, rate = 0 } = of('http_reqs');
       const known = new Map<number, number>();
       for (const [key, value] of Object.entries(duration)) {
-        const percent = Number(key === 'med' ? 50 : /^p\(([\d.]+)\)$/.exec(key)?.[1]);
+        const percent = Number(key === 'med' ? 50 : /^p\(?([\d.]+)\)?$/.exec(key)?.[1]);
         if (percent > 0 && percent < 100) known.set(Number(`${percent}e-2`), value! * MILLISECOND);
       }
       const quantiles = [...known]
         .map(([quantile, value]) => ({ quantile, value }))
         .sort((a, b) => a.quantile - b.quantile);
-      if (!(requests > 0 && rate > 0)) throw new Error('the summary holds no count and rate of http_reqs');
+      if (!(requests > 0 && rate > 0 && rate < Infinity))
+        throw new Error('the summary holds no count and rate of http_reqs');
       if (known.size === 0) throw new Error('the summary holds no percentiles');
       // The metric counts whether a request failed, so its "passes" are the failures.
       const failed = of('http_req_failed').passes;
       const { count = 0 } = of('iterations');
-      const { min, max = 0, avg } = duration;
-      const sample = sampleBetween(
-        min && min * MILLISECOND,
-        quantiles,
-        duration.max && max * MILLISECOND,
-        requests,
+      const [min, mean, slowest] = [duration.min, duration.avg, duration.max].map(
+        (ms) => ms && ms * MILLISECOND,
       );
-      const mean = avg === undefined ? undefined : avg * MILLISECOND;
+      const sample = sampleOf({ requests, quantiles, mean, min, max: slowest });
+      const { max = 0 } = duration;
       add(
         found,
         {
@@ -203,7 +228,7 @@ class Points {
       this.ends.push(end);
       this.starts.push(end - value / 1000);
       // Before version 0.31, a failed request has only an error code.
-      if (tags.expected_response ? tags.expected_response === 'false' : tags.error_code) this.failed++;
+      if (tags.expected_response ? /^false$/i.test(tags.expected_response) : tags.error_code) this.failed++;
       if (tags.error_code === TIMEOUT_CODE) this.timeouts++;
     } else if (metric === 'iteration_duration') {
       iterations.count++;

@@ -15,7 +15,7 @@ export const quantilesFor = (requests: number): number[] =>
   QUANTILES.filter((q) => q === 0.5 || requests >= valuesNeeded(q));
 
 /** Divides the range 0 to 1 into one equal part per request, up to a maximum, and returns the midpoints. */
-function evenQuantiles(requests: number): number[] {
+export function evenQuantiles(requests: number): number[] {
   const length = Math.min(requests, SAMPLE_MAX);
   return Array.from({ length }, (_, i) => (i + 0.5) / length);
 }
@@ -48,13 +48,28 @@ export class Latencies {
     };
     const usual = quantilesFor(requests);
     const quantiles = valuesAt(usual).map((value, i) => ({ quantile: usual[i]!, value }));
-    return { requests, mean: this.sum / requests, quantiles, sample: valuesAt(evenQuantiles(requests)) };
+    return { requests, mean: this.sum / requests, quantiles, sample: sliceMeans(bins, requests) };
   }
 }
 
-/** Estimates a quantile by fitting a lognormal curve through the two nearest known quantiles. Needs at least one. */
+/** Divides the sorted latencies into equal slices. The means of the slices keep the weight of a few very slow requests. */
+function sliceMeans(bins: readonly (readonly [Duration, number])[], requests: number): Duration[] {
+  const slices = Math.min(Math.ceil(requests), SAMPLE_MAX);
+  const means = new Array<Duration>(slices).fill(0);
+  let seen = 0;
+  for (const [value, count] of bins) {
+    const from = (seen * slices) / requests;
+    seen += count;
+    const to = Math.min(slices, (seen * slices) / requests);
+    for (let i = Math.floor(from); i < to; i++)
+      means[i]! += value * (Math.min(to, i + 1) - Math.max(from, i));
+  }
+  return means;
+}
+
+/** Estimates a quantile by a lognormal curve through the two nearest known quantiles, or an exponential one through the only one. */
 export function interpolated(known: readonly Quantile[], q: number): Duration {
-  if (known.length === 1) return known[0]!.value;
+  if (known.length === 1) return (known[0]!.value * log(1 - q)) / log(1 - known[0]!.quantile);
   const above = known.findIndex(({ quantile }) => quantile >= q);
   const i = above < 0 ? known.length - 1 : Math.max(1, above);
   const a = known[i - 1]!;
@@ -64,26 +79,6 @@ export function interpolated(known: readonly Quantile[], q: number): Duration {
   const low = log(Math.max(1, a.value));
   const high = log(Math.max(1, b.value));
   return Math.round(exp(low + ((high - low) * (normalQuantile(q) - from)) / (to - from)));
-}
-
-export const sampleFrom = (known: readonly Quantile[], requests: number): Duration[] =>
-  evenQuantiles(requests).map((q) => interpolated(known, q));
-
-/** Like {@link sampleFrom}, for a summary that may also state the least and the greatest latency. */
-export function sampleBetween(
-  min: Duration | undefined,
-  known: readonly Quantile[],
-  max: Duration | undefined,
-  requests: number,
-): Duration[] {
-  const ends = [
-    { quantile: 0.25 / requests, value: min },
-    { quantile: 1 - 0.25 / requests, value: max },
-  ].filter((each): each is Quantile => each.value !== undefined);
-  return sampleFrom(
-    [...known, ...ends].sort((a, b) => a.quantile - b.quantile),
-    requests,
-  );
 }
 
 /**

@@ -7,7 +7,8 @@ import type { Format, Found, Measurement } from '../found.js';
 import { sizeText } from '../sizes.js';
 import { withUsers } from './closed-loop.js';
 import { csvReader, hasTitle, layoutIn, type Row } from './csv.js';
-import { arrivalsOf, Latencies, sampleBetween } from './latencies.js';
+import { arrivalsOf, Latencies } from './latencies.js';
+import { sampleOf } from './summary-sample.js';
 
 /** A row of the history, with the number of requests since the start. */
 interface Moment {
@@ -98,7 +99,9 @@ function measurementOf(row: Row, percentiles: readonly string[], source: string)
     quantiles: known.filter(({ quantile }) => quantile === 0.5 || requests >= valuesNeeded(quantile)),
     // Only the last row of a history needs its sample.
     get sample() {
-      return known.length === 0 ? undefined : sampleBetween(min, known, max, requests);
+      return known.length === 0 || requests === 0
+        ? undefined
+        : sampleOf({ requests, quantiles: known, mean, min, max });
     },
     sizes: { responseSize: sizeText(statistic('average content size')) },
   };

@@ -5,6 +5,7 @@ import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { Format, Found, Quantile } from '../found.js';
 import { sizeText } from '../sizes.js';
 import { type Family, type Scrape, Scrapes } from './prometheus-text.js';
+import { sampleOf } from './summary-sample.js';
 
 /** The first scrape of each import, the name of its histogram, and the warning to withdraw if another scrape follows. */
 const firstScrapes = new WeakMap<Found, { name: string; scrape: Scrape; file: string; remark: string }>();
@@ -37,8 +38,8 @@ export const prometheus: Format<string> = {
   },
 };
 
-const unitOf = ({ name }: Family) =>
-  UNITS.find(([unit]) => name.split(/[_:.]/).includes(unit))?.[1] ??
+const unitOf = ({ name, unit: stated }: Family) =>
+  UNITS.find(([unit]) => (stated === undefined ? name.split(/[_:.]/) : [stated]).includes(unit))?.[1] ??
   DOCUMENTED_UNITS.find(([pattern]) => pattern.test(name))?.[1];
 const countOf = (family: Family | undefined, bound = Infinity): number =>
   family?.buckets.get(bound)?.count ?? 0;
@@ -60,14 +61,14 @@ function timesIn(scrape: Scrape): string[] {
       !/queue|wait|connect|first|token|stage/.test(family.name),
       countOf(family) > 0,
       /e2e|end_to_end/.test(family.name),
-      /requests?_(duration|latency|seconds)|_rq_time/.test(family.name),
+      /requests?[_.](duration|latency|seconds)|_rq_time/.test(family.name),
       countOf(family),
     ].map(Number);
   return [...scrape]
     .filter(
       ([, family]) =>
         family.buckets.size > 0 &&
-        (unitOf(family) !== undefined || /_(time|duration|latency)$/.test(family.name)),
+        (unitOf(family) !== undefined || /[_.](time|duration|latency)$/.test(family.name)),
     )
     .sort(
       ([, a], [, b]) =>
@@ -151,8 +152,10 @@ function measure(name: string, scrape: Scrape, before: Scrape, source: string, f
   const requests = countOf(last) - countOf(first);
   if (requests === 0) return;
   const quantiles: Quantile[] = [];
+  let limit: Duration | undefined;
   for (const [bound, { count, series }] of [...last.buckets].sort(([a], [b]) => a - b)) {
     const quantile = Number(((count - countOf(first, bound)) / requests).toFixed(4));
+    if (bound < Infinity && count - countOf(first, bound) === requests) limit ??= bound * unit;
     // A bound that only some series have is no quantile of their sum.
     const isShared = series === last.buckets.get(Infinity)!.series && quantile < 1;
     if (isShared && quantile > (quantiles.at(-1)?.quantile ?? 0) && requests >= valuesNeeded(quantile))
@@ -161,6 +164,7 @@ function measure(name: string, scrape: Scrape, before: Scrape, source: string, f
   if (quantiles.length === 0 && !(last.sum > 0))
     throw new Error(`${name} has no sum, and too few requests or buckets for a percentile`);
   const seconds = last.seconds! - (first?.seconds ?? Number.NaN);
+  const mean = last.sum > 0 ? ((last.sum - (first?.sum ?? 0)) * unit) / requests : undefined;
   found.measurements.push({
     source,
     tool: TOOL,
@@ -171,7 +175,8 @@ function measure(name: string, scrape: Scrape, before: Scrape, source: string, f
     rate: seconds > 0 ? requests / seconds : undefined,
     isSummary: true,
     failed: last.failed === undefined ? undefined : last.failed - (first?.failed ?? 0),
-    mean: last.sum > 0 ? ((last.sum - (first?.sum ?? 0)) * unit) / requests : undefined,
+    mean,
+    sample: quantiles.length === 0 ? undefined : sampleOf({ requests, quantiles, mean, limit }),
     sizes: {
       requestSize: meanSize('request', last, scrape, before),
       responseSize: meanSize('response', last, scrape, before),

@@ -18,7 +18,7 @@ export function yamlReader(
     [text, firstLine] = ['', lines + 1];
     const document = parseDocument(source, { merge: true, prettyErrors: false, logLevel: 'silent' });
     const fault = faultOf(source, document);
-    if (fault === undefined) keep(valueOf(document), line);
+    if (fault === undefined) keep(contentOf(document), line);
     else {
       const above = source.slice(0, fault.offset).trimEnd().split('\n').length - 1;
       problems.push({ file, line: line + above, reason: fault.reason });
@@ -48,7 +48,7 @@ function faultOf(source: string, { errors }: Document): { offset: number; reason
   return errors[0] && { offset: errors[0].pos[0] + 1, reason: 'the YAML is invalid' };
 }
 
-function valueOf(document: Document): unknown {
+function contentOf(document: Document): unknown {
   try {
     return document.toJS({ maxAliasCount: YAML_ALIASES_MAX });
   } catch {

@@ -9,7 +9,7 @@ import { arrivalsOf, quantileOf, weightOf } from './measurement.js';
 import { type Edge, type Entry, edgesOf, type Service, type System, servicesOf } from './system.js';
 import { completionsOf, writeBroker } from './write-messaging.js';
 
-/** A run has about this many requests, and lasts from 1 to 10 minutes. */
+/** A run has about this many requests, and lasts at most 10 minutes. If half a minute has more, `run` chooses the times. */
 const REQUESTS = 10_000;
 /** The least bound on the time of a message, which includes the broker's own delays. */
 const DONE_MIN = 10 * MILLISECOND;
@@ -56,7 +56,8 @@ export function writeGroups(draft: Draft, system: System): void {
   );
   if (links.length > 0)
     draft.set(['network', 'links'], links, 'half of the time by which a client span exceeds its server span');
-  const minutes = Math.min(10, Math.max(1, Math.round(REQUESTS / rate / 60)));
+  const minutes = Math.min(10, Math.round(REQUESTS / rate / 60));
+  if (minutes === 0) return;
   draft.set(['duration'], `${minutes}min`);
   draft.set(['warmUp'], `${6 * minutes}s`);
 }

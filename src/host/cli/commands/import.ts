@@ -3,7 +3,7 @@
 import { basename } from 'node:path';
 import { builtinModels } from '../../../../models/index.js';
 import { formatCount, formatDuration } from '../../../analysis/format.js';
-import { briefRun } from '../../../experiment/search/calibrate/brief-run.js';
+import { importRun } from '../../../experiment/import-run.js';
 import type { Comparison } from '../../../import/found.js';
 import { draftOf, type ImportOptions } from '../../../import/import.js';
 import { listed } from '../../../kernel/text.js';
@@ -40,7 +40,7 @@ export async function importFiles(
   const parse = (text: string) => parseScenario(text, { file, models, readFile: () => undefined });
   const simulate = (text: string) => {
     const read = parse(text);
-    return read.ok ? briefRun(read.scenario, models) : undefined;
+    return read.ok ? importRun(read.scenario, models) : undefined;
   };
   const draft = draftOf(found, { ...options, simulate, name: basename(file).replace(/\.ya?ml$/, '') });
   const groups = draft.keys(['nodes']);

@@ -1,6 +1,6 @@
-/** Simulates a scenario briefly, so that the import can compare it with its measurements. */
-import { bucketAtRank, finiteCountOf, meanOf } from '../../../analysis/metrics/histogram.js';
-import { type OperationStats, requestsOf, statsOf, succeededOf } from '../../../analysis/metrics/metrics.js';
+/** Makes the first run of `foretell run`, with the same times, so that the import can compare it with its measurements. */
+import { bucketAtRank, finiteCountOf, meanOf } from '../analysis/metrics/histogram.js';
+import { type OperationStats, requestsOf, statsOf, succeededOf } from '../analysis/metrics/metrics.js';
 import {
   finishedOf,
   orderStatistic,
@@ -8,25 +8,26 @@ import {
   sampleMean,
   sizeOf,
   sorted,
-} from '../../../analysis/metrics/sample.js';
-import type { Flow } from '../../../analysis/record/time-series.js';
-import type { Simulated, Simulation } from '../../../import/simulation.js';
-import { sumOf } from '../../../kernel/collect.js';
-import { SECOND } from '../../../kernel/time.js';
-import type { Scenario } from '../../../scenario/scenario.js';
-import type { Models } from '../../../scenario/source.js';
-import { loadOf } from '../../run/load.js';
-import { simulate } from '../../run/simulate.js';
-import { metricsOfRun } from '../../run/summary.js';
+} from '../analysis/metrics/sample.js';
+import type { Flow } from '../analysis/record/time-series.js';
+import type { Simulated, Simulation } from '../import/simulation.js';
+import { sumOf } from '../kernel/collect.js';
+import type { Scenario } from '../scenario/scenario.js';
+import type { Models } from '../scenario/source.js';
+import { simulateOrContinue } from './run/open-runs.js';
+import { metricsOfRun } from './run/summary.js';
+import { withWarmUp } from './run/warm-up.js';
+import { runProcedureHere } from './run-one.js';
+import { chooseTimes } from './verdict/times/horizon.js';
 
-const REQUESTS = 5000;
 /** Ends a run of very large requests, or of messages that multiply. */
-const EVENTS_MAX = 1_000_000;
+const EVENTS_MAX = 5_000_000;
 
-export function briefRun(whole: Scenario, models: Models): Simulation {
-  const duration = Math.min(whole.duration, Math.ceil((REQUESTS / (loadOf(whole)?.stated ?? 1)) * SECOND));
-  const scenario = { ...whole, duration, warmUp: 0, expect: [], maxEvents: EVENTS_MAX };
-  const { record } = simulate(scenario, models, { seed: scenario.seed });
+export function importRun(stated: Scenario, models: Models): Simulation {
+  const { seed } = stated;
+  const chosen = runProcedureHere(chooseTimes({ ...stated, maxEvents: EVENTS_MAX }, models), models);
+  const scenario = withWarmUp(chosen, models, [seed]);
+  const { record } = simulateOrContinue(scenario, models, { seed, histories: 'needed', isShown: false });
   const metrics = metricsOfRun(scenario, record);
   const attemptsOn = (holds: (edge: Flow) => boolean) =>
     sumOf(
@@ -34,6 +35,7 @@ export function briefRun(whole: Scenario, models: Models): Simulation {
       ({ cells }) => sumOf(cells, (cell) => cell?.sent ?? 0),
     );
   return {
+    isStopped: record.stopped !== undefined,
     of(subject) {
       if ('done' in subject) {
         const done = record.measures.find(({ group, key }) => group === subject.done && key === 'done');
