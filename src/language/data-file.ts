@@ -88,9 +88,15 @@ function tableValues(
       .some(Boolean)
   )
     return tooMany(source);
-  const layout = layoutOf(linesIn(text).take(HEAD_LINES).toArray(), isHeader);
+  const head = linesIn(text).take(HEAD_LINES).toArray();
+  const named = layoutOf(head, (titles) => titledIn(titles, given.get('column')) >= 0);
+  const layout = named.titles === undefined ? layoutOf(head, isHeader) : named;
   return andThen(columnOf(layout, given.get('column'), source), (column) => {
-    const unit = given.has('unit') ? show(given.get('unit')!) : unitIn(layout.titles?.[column] ?? '').unit;
+    const title = layout.titles?.[column] ?? '';
+    const [stated, titled] = [given.get('unit'), unitIn(title).unit];
+    const unit = stated === undefined ? titled : show(stated);
+    if (stated !== undefined && titled !== undefined && titled !== unitIn(`_${unit}`).unit)
+      return fail(stated, `the unit ${titled}`, show(stated), `the title ${title} states it`);
     const notation = { unit, mark: layout.mark };
     return valuesIn(text, layout, source, (fields) => readField(fields[column] ?? '', notation));
   });
@@ -109,9 +115,10 @@ export function quantityIn(field: string, kind: ReadKind, { unit = '', mark }: N
   throw new TableError(`"${field}" is not ${expectedQuantity(kind)}${hint === undefined ? '' : `; ${hint}`}`);
 }
 
-/** A header has a word, and nothing that begins like a number. */
+/** A header has a word, and neither a number nor a missing value. */
 const isHeader = (titles: Fields): boolean =>
-  titles.some((title) => /^\p{L}/u.test(title)) && !titles.some((title) => /^[-+.]?\d/.test(title));
+  titles.some((title) => /^\p{L}/u.test(title)) &&
+  !titles.some((title) => /^([-+.]?\d|(n\/?a|nan|null|inf(inity)?)$)/.test(title));
 
 /** The lines of a text, without an array of them all. */
 function* linesIn(text: string): Generator<string> {
@@ -137,12 +144,19 @@ function columnOf(
       hint,
     );
   }
-  const name = given.kind === 'quoted' ? given.text : show(given);
-  const titled = titles.findIndex((title) => [title, unitIn(title).bare].map(keyOf).includes(keyOf(name)));
-  const column = /^\d+$/.test(name) ? Number(name) - 1 : titled;
+  const name = nameOf(given);
+  const column = /^\d+$/.test(name) ? Number(name) - 1 : titledIn(titles, given);
   return column >= 0 && column < first.length
     ? ok(column)
     : fail(given, `a column of ${source.text}: ${oneOf(names)}`, name, didYouMean(name, names));
+}
+
+const nameOf = (column: Expression): string => (column.kind === 'quoted' ? column.text : show(column));
+
+/** The index of the title that `column` names, with or without its unit, or -1. */
+function titledIn(titles: Fields, column: Expression | undefined): number {
+  if (column === undefined || /^\d+$/.test(nameOf(column))) return -1;
+  return titles.findIndex((title) => [title, unitIn(title).bare].map(keyOf).includes(keyOf(nameOf(column))));
 }
 
 function valuesIn(

@@ -3,6 +3,7 @@
  * documentation.
  */
 import { fail, ok } from './expression.js';
+import { withPlainQuantities } from './loose-quantity.js';
 import type { Read } from './problem.js';
 
 const QUANTITY = /^(\d+(?:\.\d+)?|\.\d+)(e[+-]?\d+)?\s*([A-Za-z]*)$/;
@@ -36,7 +37,7 @@ const MEMORY_UNITS = new Map(Object.entries({ ...BINARY_UNITS, T: 1e12, G: 1e9, 
 /** Reads an amount of memory, and returns it in bytes. A final `B`, as in `512MiB`, is allowed. */
 export function readMemory(text: string): Read<number> {
   const wrong = (hint?: string) => fail({ offset: 0 }, MEMORY, text, hint);
-  const [, digits, exponent = '', unit = ''] = QUANTITY.exec(text.trim()) ?? [];
+  const [, digits, exponent = '', unit = ''] = QUANTITY.exec(withPlainQuantities(text.trim())) ?? [];
   if (digits === undefined) return wrong();
   // Kubernetes prints an amount with a fraction of a byte, such as 1.2Gi, in thousandths.
   if (unit === 'm' && Number(digits) >= 1000 * BINARY_UNITS.Mi) return readMemory(`${digits}e-3`);

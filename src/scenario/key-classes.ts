@@ -11,7 +11,7 @@ import { NAME } from '../language/selectors/selector.js';
 import { SHARE_TOLERANCE } from '../model/params.js';
 
 const PATH = 'keyClasses';
-const CLASSES_MAX = 32;
+export const CLASSES_MAX = 32;
 const EXPECTED = 'a share above 0% such as 2%, the lowest keys such as top(1), or rest';
 /** Words that have another meaning in `by class` or in expectations. */
 const RESERVED = ['all', 'other', 'worst-key'];

@@ -47,8 +47,6 @@ export interface Applied {
   readonly replaced: readonly { readonly setting: Override; readonly by: Override }[];
 }
 
-/** Maximum number of settings. */
-const MOST_SETTINGS = 1000;
 const SECTIONS_OF_GROUPS: readonly string[] = ['nodes', 'clients'];
 
 /** Formats the setting as it appears on the command line. */
@@ -63,7 +61,7 @@ export function applySettings(root: Node, settings: readonly Override[], length:
   let changed = root;
   const stated: Override[] = [];
   const replaced: Applied['replaced'][number][] = [];
-  for (const setting of settings.slice(0, MOST_SETTINGS)) {
+  for (const setting of settings) {
     const text = settingText(setting);
     placed.push({ text, offset });
     const valueOffset = offset + text.length - setting.value.length;

@@ -12,6 +12,7 @@ import { cliPage } from '../reference/cli.mjs';
 import { compiledPage } from '../reference/compiled.mjs';
 import { factsPage } from '../reference/facts.mjs';
 import { languagePages } from '../reference/language.mjs';
+import { limitsPage } from '../reference/limits.mjs';
 import { modelApiPage } from '../reference/model-api.mjs';
 import { modelPages } from '../reference/models.mjs';
 import { publicNames } from '../reference/public-names.mjs';
@@ -30,6 +31,7 @@ const pages = {
   'warnings.md': warningsPage(),
   'compiled.md': compiledPage(),
   'facts.md': factsPage(),
+  'limits.md': limitsPage(),
   'cli.md': cliPage(),
   'model-api.md': modelApiPage(),
 };

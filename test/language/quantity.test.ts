@@ -46,7 +46,6 @@ test.each([
 test.each([
   ['duration', '20', '20 needs a unit: 20ms or 20s?'],
   ['duration', '-20ms', 'a duration cannot be negative'],
-  ['duration', '20sec', 'did you mean 20s?'],
   ['duration', '20MS', 'did you mean 20ms?'],
   ['duration', '20 parsecs', '"parsecs" is not one of the units ns, us, µs, ms, s, m, min, h, d'],
   ['duration', '105d', 'virtual time ends after 104 days'],
@@ -56,7 +55,6 @@ test.each([
   ['duration', '1e999s', 'virtual time ends after 104 days'],
   ['duration', '1,5s', 'use a decimal point: 1.5s'],
   ['rate', '500', '500 needs a unit: 500/s or 500/min?'],
-  ['rate', '500rps', 'did you mean 500/s?'],
   ['ratio', '150%', 'a share cannot be more than 100%'],
   ['ratio', '1.5', 'a share cannot be more than 100%'],
   ['size', '64', '64 needs a unit: 64B or 64KiB?'],

@@ -103,8 +103,34 @@ function faults() {
 const quantities = () => [
   '## Quantities',
   'Every quantity needs a unit, except for 0 and for shares. Whole numbers and rates accept the suffixes `k` (thousand) and `M` (million), as in `10M` and `6k/s`.',
+  'A quantity may also be written as Foretell prints it, as in `5 ms`, `99.9 %` and `1,200/s`, with a unit in words, as in `2 days` and `1000 rps`, or as a sum, as in `1h30m`. ' +
+    'The decimal mark is a point. In `erlang(3,200ms)` the comma separates arguments, so there write 3,200 ms with a space or without the comma. `p999` is `p99.9`.',
   ...Object.entries(QUANTITIES).flatMap(([kind, heading]) => [
     `### ${heading}`,
     `Write ${expectedQuantity(kind)}. Units: ${unitsOf(kind).filter(Boolean).map(code).join(', ')}.`,
   ]),
+  '## Tables',
+  '`empirical`, `trace`, `foretell cache` and the import of load tests read tables in the same way.',
+  table(
+    ['part', 'what is read'],
+    [
+      ['fields', 'They are separated by commas, semicolons, tabs or vertical bars, and may be in quotes.'],
+      [
+        'header',
+        'Case, spaces and underscores do not matter. A title such as `latency_ms` or `latency (ms)` states the unit of its column.',
+      ],
+      [
+        'skipped',
+        'Empty rows and repeated headers. Except in load tests, also comments that begin with `#`.',
+      ],
+      [
+        'numbers',
+        '`1200.5`, `1.2005E+03`, `1,200.5` and `1 200,5`. The other numbers of the table decide what `1.200` means. If they do not, it is 1.2, or an error in a table with semicolons.',
+      ],
+      [
+        'times',
+        'Unix times in any unit, and dates that begin with the year, as in `2026-01-31T12:00:00+01:00`. A date without a zone is in UTC.',
+      ],
+    ],
+  ),
 ];

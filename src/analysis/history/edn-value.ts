@@ -4,7 +4,9 @@
  * Keywords, symbols and characters become strings; sets and lists become arrays; map keys become strings; tags are
  * dropped. Integers that a double cannot hold become strings of their digits, so that different ones stay different.
  */
+
 import type { Json } from './history.js';
+import { DEPTH_MAX } from './problem.js';
 
 // The package edn-data 1.2 is not used: it reports no positions and takes 2.3 s for 100,000 operations, against 1.3 s
 // here.
@@ -18,8 +20,6 @@ export interface EdnFault {
   readonly isCut: boolean;
 }
 
-/** Maximum nesting depth, to protect the stack. */
-const DEPTH_MAX = 200;
 const CHARS = { newline: '\n', return: '\r', space: ' ', tab: '\t', formfeed: '\f', backspace: '\b' };
 const NAMED_CHARS: ReadonlyMap<string, string> = new Map(Object.entries(CHARS));
 const ESCAPES = new Map(Object.entries({ n: '\n', t: '\t', r: '\r', b: '\b', f: '\f' }));

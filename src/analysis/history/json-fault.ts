@@ -2,15 +2,15 @@
  * Finds the first syntax error in a JSON text. The messages of `JSON.parse` differ between Node versions, so this module
  * parses a rejected text again to produce a stable message.
  */
+
 import { type JSONVisitor, printParseErrorCode, visit } from 'jsonc-parser';
+import { DEPTH_MAX } from './problem.js';
 
 export interface JsonFault {
   readonly offset: number;
   readonly expected: string;
 }
 
-/** Maximum nesting depth, which keeps the recursive parser from overflowing the stack. */
-const DEPTH_MAX = 200;
 const VALUE = 'a JSON value';
 const NAME = 'a name in double quotes';
 const IN_A_STRING = ['UnexpectedEndOfString', 'InvalidUnicode', 'InvalidEscapeCharacter', 'InvalidCharacter'];

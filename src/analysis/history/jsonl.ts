@@ -13,7 +13,7 @@ import {
 } from './event-fields.js';
 import type { HistoryEvent, Json } from './history.js';
 import { findJsonFault } from './json-fault.js';
-import { excerpt } from './problem.js';
+import { DEPTH_MAX, excerpt } from './problem.js';
 import type { TimeUnit } from './times.js';
 
 /**
@@ -115,10 +115,8 @@ function endOfString(text: string, open: number): number {
 function readPiece(piece: string, line: number, column: number, collector: EventCollector): void {
   const trimmed = piece.trimEnd();
   if (trimmed === '' && column === 1) return;
-  let value: Json;
-  try {
-    value = JSON.parse(LONG_DIGITS.test(piece) ? keepLongIntegers(piece) : piece) as Json;
-  } catch {
+  const value = parsed(piece);
+  if (value === undefined) {
     const fault = findJsonFault(piece) ?? { offset: 0, expected: 'a JSON object' };
     const before = piece.slice(0, fault.offset).split('\n');
     const inLine = before.at(-1)?.length ?? 0;
@@ -147,6 +145,21 @@ function readPiece(piece: string, line: number, column: number, collector: Event
     hint: 'write each event as one JSON object',
   });
 }
+
+/** Returns `undefined` if the text is invalid or nested too deeply. */
+function parsed(piece: string): Json | undefined {
+  try {
+    const value = JSON.parse(LONG_DIGITS.test(piece) ? keepLongIntegers(piece) : piece) as Json;
+    return piece.length > 2 * DEPTH_MAX && isDeeper(value, DEPTH_MAX) ? undefined : value;
+  } catch {
+    return undefined;
+  }
+}
+
+const isDeeper = (value: Json, levels: number): boolean =>
+  typeof value === 'object' &&
+  value !== null &&
+  (levels === 0 || Object.values(value).some((each) => isDeeper(each, levels - 1)));
 
 const LONG_DIGITS = /\d{16}/;
 

@@ -19,6 +19,9 @@ export interface HistoryProblem {
 /** Maximum number of problems kept. A file in the wrong format would otherwise produce a problem for every line. */
 export const PROBLEMS_MAX = 50;
 
+/** Maximum nesting depth of an event, to protect the stack. */
+export const DEPTH_MAX = 200;
+
 /** Line and column (both from 1) of an offset in a text. */
 export function placeOf(text: string, offset: number): { line: number; column: number } {
   let line = 1;

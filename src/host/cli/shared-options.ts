@@ -5,7 +5,7 @@ import { bytes, milliseconds, several, share, someText, wholeNumber } from './op
 /** The maximum number of worker threads. */
 export const JOBS_MAX = 256;
 /** Maximum number of runs. Scenario files have the same limit. */
-const RUNS_MAX = 1_000_000;
+export const RUNS_MAX = 1_000_000;
 
 export const LIMIT_DEFAULTS = { confidence: 0.95, precision: 0.03 };
 

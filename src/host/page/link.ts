@@ -3,7 +3,7 @@
  */
 
 export const PREFIX = '#design=';
-const BYTES_MAX = 64 * 1024;
+export const BYTES_MAX = 64 * 1024;
 const TOO_LARGE = `a link can contain at most ${BYTES_MAX / 1024} KiB of YAML`;
 
 /** Rejects with a `RangeError` if the text is too large. */

@@ -29,7 +29,7 @@ export interface Linked {
   readonly unreachable: number;
 }
 
-const DEPTH_MAX = 200;
+export const DEPTH_MAX = 200;
 
 export const endOf = ({ start, duration }: Interval): Instant => start + duration;
 

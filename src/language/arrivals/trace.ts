@@ -51,6 +51,8 @@ function instantReader(): FieldReader {
       return unit === undefined || quantityIn('1', 'duration', notation) === inferred ? inferred : Number.NaN;
     };
     origin ??= secondsOf(field, mark, unitOf);
+    if (Number.isNaN(origin) && /\d[:/-]\d/.test(field))
+      throw new TableError(`"${field}" is not a date that begins with the year, as in 2026-01-31T12:00:00Z`);
     if (Number.isNaN(origin)) return quantityIn(field, 'duration', notation);
     const micros = Math.round((secondsOf(field, mark, unitOf) - origin) * 1e6);
     if (Number.isNaN(micros))

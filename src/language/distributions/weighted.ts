@@ -6,7 +6,7 @@ import { notation, percentNotation } from '../quantity-format.js';
 
 /** Tolerance for the sum of the weights, which must be 1. */
 export const WEIGHT_TOLERANCE = 1e-9;
-const BRANCHES_MAX = 64;
+export const BRANCHES_MAX = 64;
 
 /** Reads weighted arguments, and returns an error if the weights do not sum to 100 %. */
 export function readWeighted<T>(

@@ -30,7 +30,7 @@ export interface Excerpt {
   readonly column: number;
 }
 
-const REQUESTS_MAX = 5_000_000;
+export const REQUESTS_MAX = 5_000_000;
 /** In an inline list, whole numbers are used as key numbers without renumbering. Printed scenarios rely on this. */
 const NUMBER = /^(0|[1-9]\d{0,6})$/;
 const EXAMPLE = 'trace("requests.csv")';

@@ -28,7 +28,7 @@ export interface Layout {
 /** The number of lines from which a layout is detected. */
 export const HEAD_LINES = 200;
 const TITLE_LINES_MAX = 20;
-const ROW_LINES_MAX = 1000;
+export const ROW_LINES_MAX = 1000;
 const SPACE = 32;
 
 /** A title without the differences of spelling, so that `Time Stamp` and `time_stamp` name the same column. */

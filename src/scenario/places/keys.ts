@@ -9,7 +9,7 @@ import { byName, listOf, supported } from '../keys/shared.js';
 export const REGIONS_MAX = 40;
 export const ZONES_MAX = 12;
 export const ZONES_DEFAULT = 3;
-const COPIES_MAX = 100;
+export const COPIES_MAX = 100;
 
 /** Declares a value that has one of several forms, which `isValid` tells from all others. */
 const shaped = <T extends Json>(

@@ -51,7 +51,7 @@ export const huntingOf = ({
 const faultsOf = (families: Scenario['families']) => keywordsOf(families).fault as readonly AnyFault[];
 
 /** Maximum number of combinations of varied values; each becomes a scenario. */
-const MOST_VARIANTS = 1000;
+export const MOST_VARIANTS = 1000;
 
 export interface HuntSurroundings {
   readonly scenario: Scenario;

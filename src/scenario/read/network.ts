@@ -11,7 +11,7 @@ import type { Network } from '../scenario.js';
 import { reportInapplicable, reportNoEffect } from './no-effect.js';
 
 /** Maximum number of overrides, because each message may have to check all of them. */
-const MOST_RULES = 1000;
+export const MOST_RULES = 1000;
 
 /** Reads the network; `undefined` after an error. */
 export function readNetwork(

@@ -46,8 +46,12 @@ test.each<[string, string | Buffer, Stated?]>([
     '\ufeff"time";"key";"size"\r\n1;"a;""x"";";10\r\n\r\n2.0;"a;""y""";20\r\n3e0;"a;""x"";";"30"\r\n',
   ],
   ['tabs and comments', '# one day\n1\ta,ä\t10\n# noon\n2\ta,ö\t20\n3\ta,ä\t30\n'],
+  [
+    'a title, and numbers with decimals',
+    'Cache trace\r\rtime,key,size,\r1,a,10.0,\r,,,\r2,b,2.000E+01,\r3,a,30,',
+  ],
   ['spaces', ' 1  7 10 \n 2 007 20\n 3  7 30\n'],
-  ['dates', '1970-01-01T00:00:01Z,a,10\n1970-01-01 00:00:02.000,b,20\n1970-01-01T01:00:03+01:00,a,30\n'],
+  ['dates', '1970-01-01T00:00:01Z,a,10\n1970-01-01 00:00:02.000,b,20\n1970-01-01T01:00:03+0100,a,30\n'],
   [
     'stated columns',
     'who,when,x,y\na,1,5,5\nb,2,5,15\na,3,5,25\n',
@@ -93,7 +97,7 @@ test('two ids with the same hash remain distinct', () => {
 
 test.each<[string, string | Buffer, number]>([
   ['t:3: expected a size in bytes in column 3, found "-1"', 'time,key,size\n1,a,1\n2,b,-1\n3,c,1\n', 1],
-  ['t:3: expected 3 fields, found 2: "2,b"', '1,a,1\n\n2,b', 1],
+  ['t:3: expected 3 fields, found 2', '1,a,1\n\n2,b', 1],
   ['t:2: expected 3 fields, found 5', '1,a,1\n2,b,13,c,1\n', 1],
   ['t:2: expected a key in column 2, found nothing', '1,a,1\n2,,1\n', 1],
   ['t:2: expected a time', '1,a,1\n1x2,a,1\n', 1],

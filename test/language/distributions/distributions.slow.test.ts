@@ -144,7 +144,11 @@ describe('goodness of fit at level 0.001, fixed seed, 4000 draws', () => {
     ['pareto', CONTINUOUS.pareto!, { kind: 'pareto', min: 1e6, shape: 2.8 }],
     ['uniform', CONTINUOUS.uniform!, { kind: 'uniform', low: 1e6, high: 3.2e6 }],
     ['lognormal', CONTINUOUS['lognormal by moments']!, lognormalFromMoments({ mean: 2.2e6, sd: 1e6 })],
-    ['empirical', CONTINUOUS.empirical!, { kind: 'empirical', values: [1e6, 2e6, 2.5e6, 5e6, 9e6] }],
+    [
+      'empirical',
+      CONTINUOUS.empirical!,
+      { kind: 'empirical', values: [1e6, 2e6, 2.5e6, 5e6, 9e6], interpolate: true },
+    ],
     [
       'hyperexponential',
       CONTINUOUS.hyperexponential!,

@@ -41,7 +41,7 @@ export const CONTINUOUS: Record<string, Distribution> = {
       { weight: 1, of: { kind: 'uniform', low: 5 * MS, high: 6 * MS } },
     ],
   },
-  empirical: { kind: 'empirical', values: [1 * MS, 2 * MS, 2.5 * MS, 4 * MS, 9 * MS] },
+  empirical: { kind: 'empirical', values: [1 * MS, 2 * MS, 2.5 * MS, 4 * MS, 9 * MS], interpolate: true },
   shifted: { kind: 'shifted', by: 75 * MS, of: { kind: 'exponential', mean: 1 * MS } },
 };
 
@@ -55,7 +55,8 @@ export const DISCRETE: Record<string, Distribution> = {
       { weight: 1, of: { kind: 'exponential', mean: 5 * MS } },
     ],
   },
-  'empirical with ties': { kind: 'empirical', values: [1, 2, 2, 2, 5] },
+  'empirical with ties': { kind: 'empirical', values: [1, 2, 2, 2, 5], interpolate: true },
+  'empirical, resampled': { kind: 'empirical', values: [1, 2, 2, 2, 5] },
 };
 
 export const ALL: Record<string, Distribution> = { ...CONTINUOUS, ...DISCRETE };

@@ -47,7 +47,7 @@ export interface PlannedPoint extends Pick<SweepPoint, 'at'> {
 }
 
 /** Maximum number of points in a grid. */
-const POINTS_MAX = 10_000_000;
+export const POINTS_MAX = 10_000_000;
 
 /** @param given the parsed form of `request.set` */
 export async function planSweep(

@@ -7,15 +7,13 @@ import { blocksOf } from '../../../../reports/pages/page.js';
 import { PART_FILE, partIn } from '../../../../reports/pages/saved-part.js';
 import { formatCount } from '../../../analysis/format.js';
 import { ifMistake } from '../../../scenario/source.js';
-import { readText } from '../../files/read.js';
+import { BYTES_MAX, readText } from '../../files/read.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { printText } from '../../files/terminal.js';
 import type { DesignOptions } from '../design.js';
 import { EXIT, UsageError } from '../exit.js';
 import { takeDocumentFolder } from '../result-folders.js';
 import { RESULT_FILE, versionOf } from '../results.js';
-
-const FILE_BYTES_MAX = 2 ** 26;
 
 /** Returns the exit code, which does not depend on the verdicts of the results. */
 export async function report(paths: readonly string[], options: DesignOptions): Promise<number> {
@@ -74,7 +72,7 @@ function checkOmitted(results: readonly string[]): void {
   for (const [i, folder] of results.entries()) {
     if (results.slice(i).some((each) => hasReport(each) && commandOf(each) === commandOf(folder))) continue;
     const [, verdict] =
-      /^ "verdict": "(fail|inconclusive)"/m.exec(readText(join(folder, RESULT_FILE), FILE_BYTES_MAX)) ?? [];
+      /^ "verdict": "(fail|inconclusive)"/m.exec(readText(join(folder, RESULT_FILE), BYTES_MAX.result)) ?? [];
     if (verdict !== undefined)
       throw new UsageError(
         `${folder}: this result is ${verdict.toUpperCase()}, and has no report, so the document would omit it. Run its command again without --no-report, or name the folders of the results to join`,
@@ -83,7 +81,7 @@ function checkOmitted(results: readonly string[]): void {
 }
 
 function read(folder: string): DocumentPart {
-  const textOf = (path: string) => readText(join(folder, path), FILE_BYTES_MAX);
+  const textOf = (path: string) => readText(join(folder, path), BYTES_MAX.result);
   const part = partIn(textOf);
   if (part === undefined)
     throw new UsageError(

@@ -11,7 +11,7 @@ import { BYTES_MAX, readText } from '../../files/read.js';
 import { UsageError } from '../exit.js';
 import { expandCount } from '../option-values.js';
 
-const COUNT_MAX = 10_000_000;
+export const COUNT_MAX = 10_000_000;
 /** Maximum length of a key in messages. */
 const SHOWN_MAX = 40;
 

@@ -9,7 +9,7 @@ import { type Change, type Member, member } from '../../../../models/kit/partiti
 import { nearest } from '../../../language/suggest.js';
 import { UsageError } from '../exit.js';
 
-const NODES_MAX = 1_000_000;
+export const NODES_MAX = 1_000_000;
 const WEIGHT_MAX = 1e6;
 
 export interface Nodes {

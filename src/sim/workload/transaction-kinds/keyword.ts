@@ -35,7 +35,7 @@ export interface TransactionKeyword<K> extends Variant {
 /** How a transaction updates a number: by a read and a write, by a locking read and a write, or by an atomic add. */
 export type UpdateMethod = 'read-write' | 'for-update' | 'add';
 
-const OPERATIONS_MAX = 10_000;
+export const OPERATIONS_MAX = 10_000;
 /** The maximum number of random draws to find an unused key. After that, the next key in order is used. */
 const DRAWS_MAX = 8;
 

@@ -301,7 +301,7 @@ describe('Laplace transforms', () => {
     ],
     [{ kind: 'pareto', min: 1, shape: 3, max: 9 }, (x) => 3 / x ** 4 / (1 - 1 / 729), 1, 9],
     [{ kind: 'shifted', by: 2, of: exponential(1) }, (x) => Math.exp(2 - x), 2, 40],
-    [{ kind: 'empirical', values: [1, 2, 4] }, (x) => (x < 2 ? 0.5 : 0.25), 1, 4],
+    [{ kind: 'empirical', values: [1, 2, 4], interpolate: true }, (x) => (x < 2 ? 0.5 : 0.25), 1, 4],
   ];
   for (const [d, density, low, high] of CASES)
     test(`of ${d.kind} agree with numerical integration`, () => {
