@@ -79,6 +79,7 @@ test.each([
 test.each([
   ['12\nn/a\n', ', unit=ms', 'line 2 of f: "n/a" is not a duration'],
   ['n/a\n12\n', ', unit=ms', 'line 1 of f: "n/a" is not a duration'],
+  ['12\n#DIV/0!\n', ', unit=ms', 'line 2 of f'],
   ['12\n', '', 'add an argument such as unit=ms'],
   ['a,b\n1,2\n', ', unit=ms', '2 columns in f: choose a or b'],
   ['12,5\n13,5\n', ', unit=ms', 'write decimals with a point'],

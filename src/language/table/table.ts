@@ -30,6 +30,8 @@ export const HEAD_LINES = 200;
 const TITLE_LINES_MAX = 20;
 export const ROW_LINES_MAX = 1000;
 const SPACE = 32;
+/** The start of a comment. An error of a spreadsheet, such as `#N/A` or `#DIV/0!`, is none. */
+const COMMENT = /^\s*#(?!N\/A|[A-Z/0]+[!?])/;
 
 /** A title without the differences of spelling, so that `Time Stamp` and `time_stamp` name the same column. */
 export const keyOf = (title: string): string => title.toLowerCase().replace(/[\s_-]/g, '');
@@ -54,7 +56,7 @@ export function layoutOf(
   fallback = '',
 ): Layout {
   const starts = head.slice(0, HEAD_LINES).map((line, index) => {
-    const text = line.replace(/^\s*#/, '');
+    const text = line.replace(COMMENT, '');
     const separator = separatorOf(text) || fallback;
     const fields = new Splitter(separator).parse(text).fields;
     return {
@@ -119,7 +121,7 @@ export class Rows {
   add(line: string): Fields | undefined {
     const { layout, open } = this;
     if (this.lines++ < layout.skip) return undefined;
-    if (open.length === 0 && layout.hasComments && line.startsWith('#')) return undefined;
+    if (open.length === 0 && layout.hasComments && COMMENT.test(line)) return undefined;
     if (open.length > 0 && !line.includes('"')) return this.hold(line);
     const { fields, error } = this.splitter.parse(open.length === 0 ? line : [...open, line].join('\n'));
     if (error === 'MissingQuotes') return this.hold(line);
