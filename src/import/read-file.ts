@@ -8,6 +8,7 @@ import { inMebibytes, JSON_BYTES_MAX, LimitError } from './limits.js';
 import { refusalOfJson, refusalOfText } from './refusals.js';
 
 const PROBLEMS_MAX = 10;
+const JOINED_LINES = 10_000;
 
 /**
  * Receives the lines of one file. JSON lines and text are streamed, but a multi-line JSON document is parsed at the
@@ -17,6 +18,8 @@ export class FileReader {
   private mode: 'unknown' | 'json lines' | 'json document' | 'text' = 'unknown';
   private held: string[] = [];
   private heldLength = 0;
+  /** The number of entries at the start of `held` that are blocks of lines. */
+  private joined = 0;
   private lines = 0;
   private problems = 0;
   private textReader: Reader<string> | undefined;
@@ -40,6 +43,7 @@ export class FileReader {
     else if (
       this.mode === 'json document' &&
       this.held.length === 2 &&
+      this.joined === 0 &&
       text.startsWith('{') &&
       this.isKnown(text)
     ) {
@@ -50,7 +54,7 @@ export class FileReader {
 
   /** Whether the lines so far begin one JSON document, which is parsed at the end. */
   get isDocument(): boolean {
-    return this.mode === 'json document' && this.held.length > 2;
+    return this.mode === 'json document' && this.lines > 2;
   }
 
   /** If the rest of the file could not be read, `broken` gives the reason. */
@@ -79,6 +83,9 @@ export class FileReader {
   private hold(text: string): number {
     this.heldLength += text.length + 1;
     checkLength(this.heldLength);
+    // Short lines take several times their length in memory until they are joined.
+    if (this.held.length === this.joined + JOINED_LINES)
+      this.joined = this.held.push(this.held.splice(this.joined).join('\n'));
     return this.held.push(text);
   }
 
@@ -114,6 +121,11 @@ export class FileReader {
   private json(value: unknown, line: number): void {
     const { file, found, jsonReaders, refused } = this;
     const format = [...jsonReaders.keys(), ...JSON_FORMATS].find((each) => each.matches(value));
+    // A tool such as jq may have collected the lines of a file in a list.
+    if (format === undefined && Array.isArray(value) && JSON_FORMATS.some((each) => each.matches(value[0]))) {
+      for (const item of value) this.json(item, line);
+      return;
+    }
     if (format === undefined) {
       const reason = refusalOfJson(value);
       (refused.get(reason) ?? put(refused, reason, { line, count: 0 })).count++;

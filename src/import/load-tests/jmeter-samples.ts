@@ -28,6 +28,12 @@ type Thread = readonly Sample[];
 
 const endOf = ({ start, elapsed }: Sample): number => start + elapsed;
 
+/** JMeter writes only whole numbers, so a spreadsheet's `1.200` and `1,200` both mean 1200. */
+function wholeIn(row: Row, title: string): number {
+  const text = row.text(title) ?? '';
+  return /^[1-9]\d{0,2}([.,]\d{3})+$/.test(text) ? Number(text.replace(/\D/g, '')) : row.number(title);
+}
+
 /** Whether a Transaction Controller wrote the row. Its message may be empty or not saved, but it never has data. */
 export const isTotal = (row: Row): boolean =>
   row.text('responsemessage')
@@ -39,6 +45,8 @@ export class Samples {
   private readonly threads = new Map<string, Sample[]>();
   private readonly labels = new Map<string, string>();
   private allThreads = 0;
+  /** All rows, and those that could be read. */
+  private rows = 0;
   private count = 0;
   private subResults = 0;
 
@@ -48,6 +56,10 @@ export class Samples {
   ) {}
 
   add(row: Row, isInRequest = false): void {
+    if (++this.rows > JMETER_SAMPLES_MAX)
+      throw new LimitError(
+        `the file has more than ${formatCount(JMETER_SAMPLES_MAX)} samples; import a shorter period`,
+      );
     const label = row.text('label') ?? '';
     const success = row.text('success');
     if (!/\d/.test(row.text('timestamp') ?? '0')) throw new Error('the row has no timeStamp');
@@ -56,22 +68,19 @@ export class Samples {
     const sample: Sample = {
       label: this.labels.get(label) ?? put(this.labels, label, label),
       start: Math.round(1000 * row.seconds('timestamp')),
-      elapsed: row.number('elapsed'),
-      idle: row.number('idletime') || 0,
+      elapsed: wholeIn(row, 'elapsed'),
+      idle: wholeIn(row, 'idletime') || 0,
       isTotal: isTotal(row),
       isFailed: hasFailed(success ?? row.text('responsecode') ?? 'ok'),
-      sent: row.number('sentbytes'),
-      received: row.number('bytes'),
+      sent: wholeIn(row, 'sentbytes'),
+      received: wholeIn(row, 'bytes'),
     };
     if (!(sample.elapsed >= 0 && sample.elapsed < Infinity))
       throw new Error('the elapsed time is negative or not a number');
     if (row.number('samplecount') > 1) throw new Error('the row is the sum of several samples');
     const name = row.text('threadname') ? `${row.text('hostname')} ${row.text('threadname')}` : '';
-    this.allThreads = Math.max(this.allThreads, row.number('allthreads') || 0);
-    if (++this.count > JMETER_SAMPLES_MAX)
-      throw new LimitError(
-        `the file has more than ${formatCount(JMETER_SAMPLES_MAX)} samples; import a shorter period`,
-      );
+    this.allThreads = Math.max(this.allThreads, wholeIn(row, 'allthreads') || 0);
+    this.count++;
     if (isInRequest || isSubResult(sample, this.threads.get(name)?.at(-1))) this.subResults++;
     else if (!row.text('responsemessage')?.includes('in transaction : 0,'))
       (this.threads.get(name) ?? put(this.threads, name, [])).push(sample);
@@ -96,16 +105,17 @@ export class Samples {
   }
 
   private account(requests: readonly Sample[]): void {
-    const { file, found, count, subResults } = this;
+    const { file, found, rows, count, subResults } = this;
     const totals = count - subResults - requests.length;
     const left = [
       ...(totals > 0 ? [formatCount(totals, 'transaction total')] : []),
       ...(subResults > 0 ? [`${formatCount(subResults, 'sub-result')} of other samples`] : []),
+      ...(rows > count ? [`${formatCount(rows - count)} unreadable`] : []),
     ];
     const labels = new Set(requests.map(({ label }) => label)).size;
     found.account.push(
       [
-        `${file}: used ${formatCount(requests.length)} of ${formatCount(count, 'sample')}.`,
+        `${file}: used ${formatCount(requests.length)} of ${formatCount(rows, 'sample')}.`,
         ...(left.length > 0 ? [`Left out: ${listed(left)}.`] : []),
         ...(labels > 1 ? [`The ${formatCount(labels)} labels are added up.`] : []),
       ].join(' '),

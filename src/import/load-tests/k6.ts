@@ -7,6 +7,7 @@ import { calendarUnitOf, secondsOf } from '../../language/table/times.js';
 import type { Format, Found, Measurement, RatePoint } from '../found.js';
 import { sizeText } from '../sizes.js';
 import { csvReader, hasTitle, layoutIn } from './csv.js';
+import { jsonNumber } from './json-number.js';
 import { arrivalsOf, Latencies, unsteady } from './latencies.js';
 import { sampleOf } from './summary-sample.js';
 
@@ -46,6 +47,14 @@ const sizesOf = (totalOf: (metric: string) => number | undefined, requests: numb
   responseSize: sizeText(Number(totalOf('data_received')) / requests),
 });
 
+/** Leaves out the thresholds of a metric, and the values that are null. */
+function numbersIn(values: object, metric: string): Values {
+  const stated = Object.entries(values).filter(
+    ([, value]) => typeof value === 'number' || typeof value === 'string',
+  );
+  return Object.fromEntries(stated.map(([key, value]) => [key, jsonNumber(value, `${key} of ${metric}`)]));
+}
+
 interface Summary {
   readonly metrics?: Readonly<Record<string, { readonly values?: Values } | undefined>>;
   readonly config?: { readonly duration?: number };
@@ -82,7 +91,7 @@ export const k6Summary: Format<unknown> = {
   start: (file, found) => ({
     add(item) {
       const metrics = metricsOf(item);
-      const of = (name: string): Values => metrics[name] ?? {};
+      const of = (name: string): Values => numbersIn(metrics[name] ?? {}, name);
       checkProtocols(Object.keys(metrics), file, found);
       const duration = of('http_req_duration');
       const { count: requests = 0, rate = 0 } = of('http_reqs');
@@ -163,7 +172,11 @@ export const k6Points: Format<unknown> = {
           metric: string;
           data: { time: string; value: number; tags: Tags | null };
         };
-        if (type === 'Point') points.add(metric, data.value, () => [timeOf(data.time, '.'), data.tags ?? {}]);
+        if (type === 'Point')
+          points.add(metric, jsonNumber(data.value, 'the value'), () => [
+            timeOf(data.time, '.'),
+            data.tags ?? {},
+          ]);
       },
       end: () => points.end(),
     };

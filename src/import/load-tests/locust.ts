@@ -7,6 +7,7 @@ import type { Format, Found, Measurement } from '../found.js';
 import { sizeText } from '../sizes.js';
 import { withUsers } from './closed-loop.js';
 import { csvReader, hasTitle, layoutIn, type Row } from './csv.js';
+import { jsonNumber } from './json-number.js';
 import { arrivalsOf, Latencies } from './latencies.js';
 import { sampleOf } from './summary-sample.js';
 
@@ -24,9 +25,17 @@ const FAILURES = ['failure count', 'total failure count', '# failures'];
 /** The course of the load is estimated from at most this many requests. */
 const TIMES_MAX = 100_000;
 
-const numberIn = (row: Row, titles: readonly string[]) => row.number(titles.find(row.text) ?? titles[0]!);
 const isHeader = (titles: readonly string[]) => hasTitle(titles, 'name') && hasTitle(titles, ...REQUESTS);
 const ifKnown = (value: number) => (value >= 0 && value < Infinity ? value : undefined);
+
+/** Reads the first of these columns that has a value. Returns NaN if there is none, for which Locust writes N/A. */
+function numberIn(row: Row, titles: readonly string[]): number {
+  const title = titles.find((each) => (row.text(each) || 'N/A') !== 'N/A');
+  const number = title === undefined ? Number.NaN : row.number(title);
+  if (title !== undefined && Number.isNaN(number))
+    throw new Error(`${title} is "${row.text(title)}", and not a number`);
+  return number;
+}
 
 export const locustCsv: Format<string> = {
   name: 'Locust CSV',
@@ -43,7 +52,7 @@ export const locustCsv: Format<string> = {
       add(row) {
         // With --csv-full-history, which adds a row for each name, percentiles cover only the last 10 s.
         const own = measurementOf(row, isHistory && names.size > 0 ? [] : percentiles, file);
-        if (!/^(Aggregated|Total)$/.test(row.text('name')!)) {
+        if (!/^(Aggregated|Total)$/i.test(row.text('name')!)) {
           names.set(`${row.text('type') ?? row.text('method')} ${row.text('name')}`, own);
           return;
         }
@@ -55,8 +64,8 @@ export const locustCsv: Format<string> = {
         }
         total = own;
         moments.push({
-          seconds: row.seconds('timestamp', SECOND),
-          users: row.number('user count'),
+          seconds: row.seconds('timestamp'),
+          users: numberIn(row, ['user count']),
           requests: own.requests,
         });
       },
@@ -81,7 +90,7 @@ function measurementOf(row: Row, percentiles: readonly string[], source: string)
   if (!(Number.isSafeInteger(requests) && requests >= 0))
     throw new Error('the number of requests cannot be read');
   const stated = percentiles.map(
-    (title) => [Number(`${title.slice(0, -1)}e-2`), row.number(title) * MILLISECOND] as const,
+    (title) => [Number(`${title.slice(0, -1)}e-2`), numberIn(row, [title]) * MILLISECOND] as const,
   );
   // Percentiles are rounded to two digits, so they can lie outside the range of the response times.
   const known = [...new Map([[0.5, median ?? Number.NaN], ...stated])]
@@ -93,7 +102,7 @@ function measurementOf(row: Row, percentiles: readonly string[], source: string)
     source,
     isSummary: true,
     requests,
-    rate: ifKnown(row.number('requests/s')) || undefined,
+    rate: ifKnown(numberIn(row, ['requests/s'])) || undefined,
     failed: ifKnown(numberIn(row, FAILURES)),
     mean,
     quantiles: known.filter(({ quantile }) => quantile === 0.5 || requests >= valuesNeeded(quantile)),
@@ -151,11 +160,14 @@ export const locustJson: Format<unknown> = {
     Array.isArray(first) && first[0]?.response_times !== undefined && 'num_requests' in first[0],
   start: (source, found) => ({
     add(item) {
-      const entries = item as readonly Entry[];
-      const all = (key: Exclude<keyof Entry, 'response_times'>) => entries.map((each) => each[key]);
+      // A name without requests has no time of the last one.
+      const entries = (item as readonly Entry[]).filter((each) => each.num_requests !== 0);
+      const all = (key: Exclude<keyof Entry, 'response_times'>) =>
+        entries.map((each) => jsonNumber(each[key], key));
       const latencies = new Latencies();
       for (const { response_times: counts } of entries)
-        for (const [ms, count] of Object.entries(counts)) latencies.add(Number(ms) * MILLISECOND, count);
+        for (const [ms, count] of Object.entries(counts))
+          latencies.add(Number(ms) * MILLISECOND, jsonNumber(count, 'a count of response_times'));
       const requests = sumOf(all('num_requests'));
       const seconds = Math.max(...all('last_request_timestamp')) - Math.min(...all('start_time'));
       const measurement = {

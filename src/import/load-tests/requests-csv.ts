@@ -26,7 +26,8 @@ function columnOf(titles: readonly string[], names: readonly string[]) {
 
 const layoutFor = (head: string) => layoutIn(head, (titles) => columnOf(titles, LATENCY) !== undefined);
 
-export const hasFailed = (status: string): boolean => !/^([123]\d\d|ok|success|true|1)$/i.test(status);
+export const hasFailed = (status: string): boolean =>
+  !/^(([123]\d\d|1)([.,]0+)?|ok|success|true)$/i.test(status);
 
 export const requestsCsv: Format<string> = {
   name: 'CSV of requests',
@@ -69,6 +70,10 @@ export const requestsCsv: Format<string> = {
         if (unused.length > 0)
           found.account.push(`${file}: these columns are not used: ${listed(unused, 8)}.`);
         if (arrivals.profile !== undefined) found.warnings.push(unsteady(file));
+        if (failed === latencies.requests)
+          found.warnings.push(
+            `${file}: every request counts as failed, because the column ${status!.title} never holds true, ok or a status below 400.`,
+          );
         if (latency!.unit === undefined)
           found.warnings.push(`${file}: the column ${latency!.title} is assumed to be in milliseconds.`);
       },

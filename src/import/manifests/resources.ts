@@ -84,7 +84,7 @@ function totalOf(
   if (containers.length > 1 && stated.some((each) => each < least))
     guesses.push({
       within: ['limits', key],
-      text: `limits the ${name} of ${sum < Infinity ? 'its containers separately' : 'only some of its containers'}, to ${listed(stated.map(print))}. The simulation ${limit === undefined ? 'has no such limit' : `lets the service use ${print(limit)}`}.`,
+      text: `limits the ${name} of ${sum < Infinity ? 'its containers separately' : 'only some of its containers'}, to ${listed(stated.map(print))}. The simulation ${limit === undefined ? 'has no such limit' : `lets the service use ${limit === sum ? 'their sum' : 'the limit of the pod'}`}.`,
     });
   const request = amountOf(pod, 'requests', key, guesses) || sumOf(requests) || limit;
   return { requests: request && Math.min(request, least), limits: limit };

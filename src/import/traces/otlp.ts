@@ -74,7 +74,7 @@ function readSpan(span: OtlpSpan, origin: Pick<Reading, 'service' | 'namespace' 
   for (const { key, value } of span.attributes ?? [])
     attributes.set(key, value?.stringValue ?? value?.intValue ?? value?.doubleValue ?? value?.boolValue);
   attributes.kind = kindOf(span.kind ?? 1);
-  attributes.isError ||= span.status?.code === 2 || span.status?.code === 'STATUS_CODE_ERROR';
+  attributes.isError ||= Number(span.status?.code) === 2 || span.status?.code === 'STATUS_CODE_ERROR';
   // Consistent probability sampling writes its rejection threshold as a hexadecimal fraction.
   const threshold = span.traceState && /\bth:([\da-f]+)/.exec(span.traceState)?.[1];
   if (threshold) attributes.sampling = 1 - Number.parseInt(threshold.padEnd(14, '0'), 16) / 0x100000000000000;

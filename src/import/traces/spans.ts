@@ -236,8 +236,7 @@ const KINDS: readonly SpanKind[] = ['internal', 'server', 'client', 'producer', 
 
 /** Reads `SERVER`, `server`, `SPAN_KIND_SERVER`, or the number that OTLP has for it. */
 export const kindOf = (given: string | number): SpanKind =>
-  (typeof given === 'number' ? KINDS[given - 1] : KINDS.find((kind) => given.toLowerCase().endsWith(kind))) ??
-  'internal';
+  KINDS[Number(given) - 1] ?? KINDS.find((kind) => String(given).toLowerCase().endsWith(kind)) ?? 'internal';
 
 /** The attribute keys that identify an instance of a service, the most specific first. */
 export const INSTANCE_KEYS = [
