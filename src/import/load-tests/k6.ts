@@ -77,7 +77,8 @@ function metricsOf(item: unknown): Readonly<Record<string, Values | undefined>> 
   return Object.fromEntries(
     results.metrics.map((each) => {
       const { count, matches } = each?.values ?? {};
-      return [each?.name, { ...each?.values, rate: count / Number(config?.duration), passes: matches }];
+      const rate = each?.name === 'http_reqs' ? count / Number(config?.duration) : undefined;
+      return [each?.name, { ...each?.values, rate, passes: matches }];
     }),
   );
 }
