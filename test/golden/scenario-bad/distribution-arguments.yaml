@@ -3,10 +3,10 @@ network:
   links:
     - { from: db, to: db, latency: lognormal(p50=1ms) }
     - { from: db, to: db, latency: lognormal(1ms, 5ms) }
-    - { from: db, to: db, latency: "lognormal(p50=1ms, p98=5ms)" }
+    - { from: db, to: db, latency: "lognormal(p50=1ms, q99=5ms)" }
     - { from: db, to: db, latency: uniform(300ms, 150ms) }
     - { from: db, to: db, latency: uniform(5, 10ms) }
-    - { from: db, to: db, latency: uniform(5 ms, 10 ms) }
+    - { from: db, to: db, latency: uniform(5 sek, 10 sek) }
     - { from: db, to: db, latency: exponential(-3ms) }
     - { from: db, to: db, latency: exponential(1ms, 2ms) }
     - { from: db, to: db, latency: erlang(2.5, mean=3ms) }

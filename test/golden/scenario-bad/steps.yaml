@@ -12,7 +12,7 @@ nodes:
           - if faild: [ call db ]
           - if failed
           - compute: 3ms
-          - first 3 of: [ call db, wait 1 ms ]
+          - first 3 of: [ call db, wait 1 sek ]
           - by chance: { 90%: [ call db ], 20%: [ call lb ] }
           - respond yes
           - repeat often: [ wait 1ms ]

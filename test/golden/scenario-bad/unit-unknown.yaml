@@ -1,2 +1,2 @@
-duration: 20sec
+duration: 20MS
 nodes: { db: { model: consensus/raft, count: 5 } }

@@ -1,3 +1,3 @@
 nodes:
   a: &a { model: consensus/raft }
-  b: { <<: *a, count: 3 }
+  b: { <<: a, count: 3 }
