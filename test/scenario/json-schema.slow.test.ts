@@ -49,7 +49,7 @@ test('the schema accepts the example as printed', () => {
 
 test('control: the schema rejects a malformed example', () => {
   for (const [from, to] of [
-    ['duration: 60s', 'duration: 60 seconds'],
+    ['duration: 60s', 'duration: 60 metres'],
     ['runs: 20', 'runs: 0'],
     ['heartbeat: 50ms', 'hartbeat: 50ms'],
     ['heartbeat: 50ms', 'heartbeat: true'],

@@ -83,7 +83,7 @@ const WRONG: readonly (readonly Override[])[] = [
   [set('faults.first.for', '3s')],
   [set('nodes..count', '3')],
   [set('network.latency', '')],
-  [set('network.latency', 'lognormal(p50=1ms, p98=5ms)')],
+  [set('network.latency', 'lognormal(p50=1ms, q99=5ms)')],
   [set('network.latency', '[1ms, 2ms')],
   [set('nodes.db.count', '2')], // breaks a fault elsewhere
   [set('nodes.db.params.heartbeat', '2s')], // breaks a default elsewhere

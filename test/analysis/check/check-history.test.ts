@@ -322,7 +322,9 @@ describe('the details of a verdict', () => {
     expect(verdictOf('{"type":"ok"', { model: 'register' })).toMatchInlineSnapshot(
       `"line 1, column 13: expected a comma or }, found the end of the text (write each event as one JSON object)"`,
     );
-    expect(verdictOf(edn(':process 0 :type :ok :f :dequeue'), { model: 'register' })).toMatchInlineSnapshot(
+    expect(
+      verdictOf(edn(':process 0 :type :ok :f :dequeue :value 1'), { model: 'register' }),
+    ).toMatchInlineSnapshot(
       `"event 0: expected operations of register: read, write, found dequeue (the history looks like --object queue (or unordered-queue))"`,
     );
     expect(

@@ -27,7 +27,8 @@ const FILES = {
   'broken.csv': 'time,key,size\n0,a,10\n1,b,30\n2,a,10\n3,c,many\n4,a,10\n',
   'ops.csv':
     'time,key,size,op,ttl\n0,a,9,set,5\n1,a,9,get,\n6,a,9,get,\n7,a,0,delete,\n8,a,9,get,\n9,a,9,get,\n',
-  'untimed.csv': '7,100\n3,100\n9,100\n3,100\n',
+  'untimed.csv': '7,100\n3,100\n9,100\n8,100\n',
+  'newest-first.csv': 'time,key\n300,a\n200,a\n100,a\n',
   'empty.csv': 'time,key\n',
   'clients.yaml': `
 duration: 2s
@@ -133,6 +134,7 @@ test('Ctrl-C keeps the results of an endless pipe', async () => {
 test.each([
   ['keys', 'did you mean keys.txt'],
   ['empty.csv', 'there is no request'],
+  ['newest-first.csv --sizes 10 --ttl 5s', 'the time runs backwards'],
   ['zipf(10)', 'missing: exponent'],
   ['keys.txt --eviction seive', 'sieve'],
   ['keys.txt --sizes 0', 'above 0'],
