@@ -66,7 +66,8 @@ export function valuesOf(
   const text = readFile(source.text);
   if (text === undefined)
     return fail(source, 'a file that can be read', source.text, 'the path is relative to the scenario file');
-  const known = parsed.getOrInsertComputed(readFile, () => new Map());
+  if (!parsed.has(readFile)) parsed.set(readFile, new Map());
+  const known = parsed.get(readFile)!;
   const key = `${kind} ${show(call)}`;
   if (known.get(key)?.text === text) return ok(known.get(key)!.values);
   const read = tableValues(text, source, bound.value, readField);

@@ -47,7 +47,8 @@ export function parseValues(text: string, path = ''): Read<readonly string[]> {
 }
 
 /** Rewrites the ends of a range, as in `5 ms..1m30s`, as digits and a unit. */
-export const withPlainRanges = (text: string): string => text.split('..').map(withPlainQuantities).join('..');
+export const withPlainRanges = (text: string): string =>
+  withPlainQuantities(text.replaceAll('..', '…')).replaceAll('…', '..');
 
 interface Part {
   readonly text: string;

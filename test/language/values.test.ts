@@ -12,7 +12,7 @@ import { printCpu, printMemory, readCpu, readMemory } from '../../src/language/p
 import { parseQuantity, type ReadKind } from '../../src/language/quantity.js';
 import { withoutBound } from '../../src/scenario/expectations/keyword.js';
 import { quantityPattern } from '../../src/scenario/setting-schema.js';
-import { parseValues } from '../../src/scenario/sweep-values.js';
+import { parseValues, withPlainRanges } from '../../src/scenario/sweep-values.js';
 import { sweptNumbers } from '../../src/scenario/swept-number.js';
 import { parseVary, scaled, textOf } from '../../src/scenario/vary.js';
 import { parsed } from '../support/evaluated.js';
@@ -152,6 +152,11 @@ test('searches and sweeps find the number of such a value', () => {
     numbers: [2, 90_000],
   });
   expect(parseValues('30 s..1m30s:3')).toEqual({ ok: true, value: ['30s', '60s', '90s'] });
+  expect(parseValues('erlang(1..2:2,200ms)')).toEqual({
+    ok: true,
+    value: ['erlang(1,200ms)', 'erlang(2,200ms)'],
+  });
+  expect(withPlainRanges('erlang(1..3,200ms)')).toBe('erlang(1..3,200ms)');
   expect(withoutBound('p99(app) < 1,500 ms outside faults')).toBe('p99(app) outside faults');
 });
 
