@@ -94,7 +94,8 @@ function tableValues(
   const layout = named.titles === undefined ? layoutOf(head, isHeader) : named;
   return andThen(columnOf(layout, given.get('column'), source), (column) => {
     const title = layout.titles?.[column] ?? '';
-    const [stated, titled] = [given.get('unit'), unitIn(title).unit];
+    const stated = given.get('unit');
+    const titled = unitIn(title).unit;
     const unit = stated === undefined ? titled : show(stated);
     if (stated !== undefined && titled !== undefined && titled !== unitIn(`_${unit}`).unit)
       return fail(stated, `the unit ${titled}`, show(stated), `the title ${title} states it`);

@@ -287,7 +287,8 @@ function meantUnits(unit: string): readonly string[] {
   const [, letter = '', binary = '', b, perSecond] = /^([kmgtp]?)(i?)(b(?:it)?)?(ps|\/s)?$/i.exec(unit) ?? [];
   const prefix = binary ? `${letter.toUpperCase()}i` : letter.toUpperCase().replace('K', 'k');
   if (b !== undefined && perSecond !== undefined) {
-    const [bits, bytes] = [`${prefix}bit/s`, `${prefix}B/s`];
+    const bits = `${prefix}bit/s`;
+    const bytes = `${prefix}B/s`;
     if (b.length > 1 || (b === 'b' && (perSecond === 'ps' || /^[A-Z]/.test(letter)))) return [bits];
     return b === 'B' && perSecond !== 'PS' ? [bytes] : [bytes, bits];
   }

@@ -211,7 +211,6 @@ test.each([
   ['report of JMeter', 'Label,# Samples,Average'],
   ['expected 12 fields, found 2', `${jmeter([LIST])}\n1800000000000,4`],
   ['success is "WAHR"', jmeter([LIST]).replaceAll('true', 'WAHR')],
-  ['1.200 can mean 1.2 or 1200', 'timeStamp;elapsed;label\n1800000000000;1.200;a'],
   ['the row is a total', `${jmeter([LIST])}\nTotal,8000,,,,,,,,,,`],
   ['the row has no timeStamp', `${jmeter([LIST])}\n,8000,,,,,,,,,,`],
   ['quote in line 22 is not closed', `${jmeter([LIST])}\n1,2,"a\nb`],

@@ -155,7 +155,9 @@ function toEvents(drafts: readonly Draft[], addProblem: (problem: HistoryProblem
 
 /** Without any value, every read would return null, and most checks would pass. */
 function reportMissingValues(drafts: readonly Draft[], addProblem: (problem: HistoryProblem) => void): void {
-  const first = drafts.find(({ fields }) => !VALUELESS.has(fields.f) && fields.process !== 'nemesis');
+  const first = drafts.find(
+    ({ fields }) => fields.type === 'ok' && !VALUELESS.has(fields.f) && fields.process !== 'nemesis',
+  );
   if (
     first === undefined ||
     drafts.some(({ fields }) => fields.value !== undefined && fields.process !== 'nemesis')

@@ -19,14 +19,15 @@ export interface DateTime {
 export function dateOf(text: string): DateTime | undefined {
   const match = DATE.exec(text);
   if (match === null) return undefined;
-  const [, year, month, day, hour = '0', minute = '0', second = '0', fraction = '', zone] = match;
-  const date = new Date(Date.UTC(Number(year), Number(month) - 1, Number(day)));
-  if (date.getUTCMonth() !== Number(month) - 1 || +hour > 24 || +minute > 59 || +second > 60)
-    return undefined;
+  const [, year, month = '', day = '', hour = '0', minute = '0', second = '0', fraction = '', zone] = match;
+  const midnightMs = Date.UTC(Number(year), Number(month) - 1, Number(day));
+  const isDay =
+    +month >= 1 && +month <= 12 && +day >= 1 && midnightMs < Date.UTC(Number(year), Number(month));
+  if (!isDay || +hour > 24 || +minute > 59 || +second > 60) return undefined;
   const [, sign = '+', hours = '0', minutes = '0'] = /([+-])(\d\d):?(\d\d)?/.exec(zone ?? '') ?? [];
   const offset = Number(sign + hours) * 60 + Number(sign + minutes);
   return {
-    seconds: date.getTime() / 1000 + (Number(hour) * 60 + Number(minute) - offset) * 60 + Number(second),
+    seconds: midnightMs / 1000 + (Number(hour) * 60 + Number(minute) - offset) * 60 + Number(second),
     nanoseconds: Number(fraction.padEnd(9, '0').slice(0, 9)),
     hasZone: zone !== undefined,
   };
