@@ -92,7 +92,8 @@ export class Draft {
 
   /** The keys of a mapping, such as the names of the node groups for `['nodes']`. */
   keys(path: Path): readonly string[] {
-    return Object.keys(this.get(path) ?? {});
+    const node = this.document.getIn(path, true);
+    return isMap(node) ? node.items.map(({ key }) => String(key)) : [];
   }
 
   private nodeOf(value: Written): Node {

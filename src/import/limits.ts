@@ -6,7 +6,7 @@ const MIB = 1024 * 1024;
 /** A JSON document, or one line of any file, is parsed as a whole. */
 export const JSON_BYTES_MAX = 256 * MIB;
 /** One document of a manifest or of a Compose file: its size, the uses of an anchor, and its values after aliases. */
-export const YAML_BYTES_MAX = 4 * MIB;
+export const YAML_BYTES_MAX = 8 * MIB;
 export const YAML_ALIASES_MAX = 10_000;
 export const MANIFEST_VALUES_MAX = 1_000_000;
 /** The spans of all files, and the samples of one file of JMeter, stay in memory. */

@@ -154,12 +154,7 @@ export function parseScenario(
   // The sweep is checked only in a valid file, because otherwise every value would have the same problems.
   const sweep = isValid && settings.length === 0 ? sweepOf(context, root, options) : [];
   if (isValid && settings.length === 0)
-    readUnknown(
-      context,
-      root,
-      settings,
-      (path, value, offset) => readWith(context, root, { path, value, offset }, options).problems,
-    );
+    readUnknown(context, root, settings, (all) => problemsWith(context, root, all, options));
   const hunt = isValid ? huntOf(context, root, current.root, scenario, options) : undefined;
   if (!isValid || hunt === undefined || found.length > 0) {
     const problemsOf = (changed: Node) => readChanged(context, changed, options).problems;
@@ -241,6 +236,23 @@ function readWith(
 ) {
   const set = put(root, path, value, offset);
   return Array.isArray(set) ? { scenario: undefined, problems: set } : readChanged(context, set, options);
+}
+
+/** Parses the file once, with the values at all these paths replaced. */
+function problemsWith(
+  context: ScenarioContext,
+  root: Node,
+  all: readonly Replacement[],
+  options: ParseOptions,
+): readonly PathProblem[] {
+  const problems: PathProblem[] = [];
+  let changed = root;
+  for (const { path, value, offset } of all) {
+    const set = put(changed, path, value, offset);
+    if (Array.isArray(set)) problems.push(...set);
+    else changed = set;
+  }
+  return [...problems, ...readChanged(context, changed, options).problems];
 }
 
 function readChanged(context: ScenarioContext, root: Node, options: ParseOptions) {

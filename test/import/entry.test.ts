@@ -124,3 +124,58 @@ test('a warning names the services that the users do not reach', () => {
   expect(warningsWith('search')).toContain('no request reaches thumbnails and cache.');
   expect(warningsWith('search, thumbnails')).not.toContain('no request reaches');
 });
+
+test('with a load test, the warning names every service but its target', () => {
+  const { found } = imported([
+    shop('image: nginx, ports: [ "80:80" ], depends_on: [ search ]'),
+    'latency_ms\n5\n6',
+  ]);
+  expect(found.warnings.join()).toContain('no request reaches thumbnails, cache and search.');
+});
+
+test('any number of lines may precede the services', () => {
+  const head = `x-notes:\n${'  - a note\n'.repeat(300)}`;
+  expect(imported(head + COMPOSE).text).toBe(imported(COMPOSE).text);
+});
+
+test('many services may merge a nested anchor', () => {
+  const services = Array.from({ length: 55 }, (_, i) => `  s${i}: { <<: *base }`);
+  const head = ['x-log: &log { driver: local }', 'x-base: &base { logging: *log, scale: 2 }', 'services:'];
+  const { tree, found } = imported([...head, ...services].join('\n'));
+  expect([found.problems, tree.nodes.s54.count]).toEqual([[], 2]);
+});
+
+test.each([
+  ['cpu_quota: 50000', { cpu: '500m' }],
+  ['cpu_quota: 50000, cpu_period: 25000', { cpu: 2 }],
+  [`cpus: "\${A:-\${B:-0.5}}"`, { cpu: '500m' }],
+  ['cpus: "0.000", mem_limit: 1.5g', { memory: '1536Mi' }],
+])('a Compose service with %s has its limits', (keys, limits) => {
+  const { tree, guessed } = imported(`services:\n  api: { ${keys} }`);
+  expect(tree.nodes.api.resources.limits).toEqual(limits);
+  expect(guessed.join()).not.toContain('resources');
+});
+
+test('the keys of a Compose file that may affect capacity are listed', () => {
+  const project = {
+    include: ['SECRET'],
+    volumes: { data: {} },
+    services: {
+      api: {
+        image: 'SECRET',
+        restart: 'always',
+        links: ['db:store'],
+        cpuset: '0-3',
+        deploy: { mode: 'global' },
+      },
+      db: { image: 'postgres', deploy: { mode: 'replicated' }, 'x-note': 1 },
+    },
+  };
+  const { found, text, stepsOf } = imported(JSON.stringify(project));
+  expect(found.warnings).toEqual([
+    'file1: these top-level keys are not imported: include.',
+    'These keys of Compose service api may affect capacity, and are not imported: cpuset and deploy.mode.',
+  ]);
+  expect(stepsOf('api')).toContain('call db.read');
+  expect(text).not.toContain('SECRET');
+});

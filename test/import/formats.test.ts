@@ -211,7 +211,7 @@ test.each([
   ['report of JMeter', 'Label,# Samples,Average'],
   ['expected 12 fields, found 2', `${jmeter([LIST])}\n1800000000000,4`],
   ['success is "WAHR"', jmeter([LIST]).replaceAll('true', 'WAHR')],
-  ['1.200 can mean 1.2 or 1200', 'timeStamp;elapsed;label\n1800000000000;1.200;a'],
+  ['1.200 can mean 1.2 or 1200', 'start_ms;latency_ms\n1800000000000;1.200'],
   ['the row is a total', `${jmeter([LIST])}\nTotal,8000,,,,,,,,,,`],
   ['the row has no timeStamp', `${jmeter([LIST])}\n,8000,,,,,,,,,,`],
   ['quote in line 22 is not closed', `${jmeter([LIST])}\n1,2,"a\nb`],
@@ -229,4 +229,84 @@ test.each([
 
 test('traces are read after a line of metrics', () => {
   expect(foundIn(`{"resourceMetrics":[]}\n${TRACE}`).spans.count).toBe(1);
+});
+
+test('JMeter writes whole milliseconds, so a point in them separates thousands', () => {
+  const text = jmeter([[0, 1200, 'list']]);
+  const saved = text.replaceAll(',', ';').replaceAll(';1200;', ';1.200;');
+  expect(foundIn(saved)).toMatchObject({ problems: [], measurements: [{ requests: 20, mean: 1200e6 }] });
+});
+
+test('a row of totals does not change the mean of JMeter', () => {
+  const { measurements } = foundIn(`${jmeter([LIST])}\nTotal,8000,,,,,,,,,,`);
+  expect(measurements).toMatchObject([{ requests: 20, mean: 400e6 }]);
+});
+
+test('a cell of Locust that is no number is reported, and times may be in milliseconds', () => {
+  expect(foundIn(STATS.replaceAll(',50,', ',50 ms,')).problems[0]!.reason).toContain(
+    '"50 ms", and not a number',
+  );
+  const inMilliseconds = history(['Aggregated']).replace(/^\d+/gm, '$&000');
+  expect(foundIn(inMilliseconds).measurements[0]!.closed).toEqual({ clients: 10, think: 450e6 });
+});
+
+test('a status may have a decimal point, and a column in which nothing succeeds is named', () => {
+  expect(foundIn('latency_ms,status\n5,200.0\n6,503.0').measurements[0]!.failed).toBe(1);
+  expect(foundIn('latency_ms,success\n5,WAHR\n6,FALSCH').warnings.join()).toContain('the column success');
+});
+
+test.each([
+  ['code="200"', 'code="503"', 200],
+  ['status="2xx"', 'status="5xx"', 200],
+  ['rpc_status_code="OK"', 'error_type="UNAVAILABLE",rpc_status_code="UNAVAILABLE"', 200],
+  ['grpc_code="OK"', 'grpc_code="DeadlineExceeded"', 200],
+  ['rpc_grpc_status_code="0"', 'rpc_grpc_status_code="14"', 200],
+  ['response_code="200"', 'response_code="200",grpc_response_status="13"', 200],
+  ['a="b"', 'error_type="timeout"', 200],
+  ['rpc_status_code="OK"', 'error_type="NOT_FOUND",rpc_status_code="NOT_FOUND"', 0],
+  ['exit_code="0"', 'exit_code="2"', undefined],
+])('of 800 requests with %s and 200 with %s, %s have failed', (usual, other, failed) => {
+  const text = histogram('rpc_seconds', 900, usual, 800) + histogram('rpc_seconds', 200, other, 200);
+  expect(foundIn(text).measurements).toMatchObject([{ requests: 1000, failed }]);
+});
+
+test.each([
+  [
+    'its unit in a line of its own',
+    `# TYPE "a.duration" histogram\n# UNIT "a.duration" seconds\n${histogram('a.duration', 1400).replace(/^(.+)\{/gm, '{"$1",')}`,
+  ],
+  [
+    'one line',
+    '# TYPE a_seconds histogram\na_seconds{a="b"} {count:1000,sum:1.4e3,bucket:[1:500,+Inf:1000]} st@1.6e9\n# EOF',
+  ],
+])('a histogram with %s is read', (_, text) => {
+  const { measurements } = foundIn(histogram('a_seconds', 1400));
+  expect(foundIn(text)).toMatchObject({ problems: [], measurements });
+});
+
+test.each([
+  'a_seconds_bucket{le="+Inf"} 1000\na_seconds_sum 40\na_seconds_count 1000',
+  '# TYPE a_seconds histogram\na_seconds {count:1000,sum:40,schema:0,zero_threshold:1e-4,zero_count:1000}',
+])('a histogram without buckets gets an exponential tail, as a guess (case %#)', (text) => {
+  const { stepsOf, guessed } = imported(text);
+  expect(stepsOf('service')).toEqual(['wait measured(exponential(40ms), n=1000)']);
+  expect(guessed).toContain('nodes.service.params.operations.0');
+});
+
+test.each([
+  ['numbers', (value: number): unknown => value],
+  ['quoted numbers', String],
+])('the machine-readable summary of k6 is read with %s', (_, write) => {
+  const metrics = Object.entries({
+    http_req_duration: { avg: 21, min: 5, med: 18, max: 90, 'p(90)': 35, p95: 44 },
+    http_reqs: { count: 3000 },
+    http_req_failed: { matches: 3, total: 3000, rate: 0.001 },
+  }).map(([name, values]) => ({ name, values }));
+  const text = JSON.stringify({ config: { duration: 60 }, results: { metrics } }, (_, value) =>
+    typeof value === 'number' ? write(value) : value,
+  );
+  const quantiles = [18e6, 35e6, 44e6].map((value) => ({ value }));
+  expect(foundIn(text).measurements).toMatchObject([
+    { requests: 3000, rate: 50, failed: 3, mean: 21e6, quantiles },
+  ]);
 });

@@ -225,3 +225,130 @@ test('versions share an autoscaler and resources, and both are guesses', () => {
   for (const path of ['nodes.quotes.count', 'nodes.quotes.resources'])
     expect([guesses.has(path), alike.has(path)]).toEqual([true, false]);
 });
+
+const podWith = (spec: object, replicas: unknown = 2): object =>
+  objectOf('Deployment', 'worker', { replicas, template: { spec } });
+const LARGE = { requests: { cpu: '250m', memory: '256Mi' }, limits: { cpu: '500m', memory: '512Mi' } };
+
+test.each([
+  ['requests and limits', LARGE, [{}], LARGE, 0],
+  ['only limits', { limits: LARGE.limits }, [{}, {}], { requests: LARGE.limits, limits: LARGE.limits }, 0],
+  [
+    'limits above the requests of a container',
+    { limits: LARGE.limits },
+    [{ requests: SMALL.requests }],
+    { requests: SMALL.requests, limits: LARGE.limits },
+    0,
+  ],
+  ['limits above those of one container', LARGE, [SMALL, {}], LARGE, 2],
+  ['limits above those of its only container', { limits: LARGE.limits }, [SMALL], SMALL, 0],
+])('a pod with %s of its own', (_, resources, containers, written, guessed) => {
+  const { nodes, guesses } = read(
+    podWith({ resources, containers: containers.map((each) => ({ resources: each })) }),
+  );
+  expect(nodes.worker.resources).toEqual(written);
+  expect([...guesses.keys()].filter((path) => path?.includes('.resources.'))).toHaveLength(guessed);
+});
+
+test('memory in thousandths of a byte is read as Kubernetes prints it', () => {
+  const { nodes } = read(podOf([{ requests: { memory: '1288490188800m' } }]));
+  expect(Number(nodes.worker.resources.requests.memory)).toBe(Math.ceil(1.2 * 2 ** 30));
+});
+
+const hpaWith = (metrics: readonly object[], spec: object = {}): object =>
+  objectOf('HorizontalPodAutoscaler', 'hpa', {
+    scaleTargetRef: { name: 'worker' },
+    maxReplicas: 9,
+    metrics,
+    ...spec,
+  });
+const AT_60 = { name: 'cpu', target: { type: 'Utilization', averageUtilization: 60 } };
+const ofContainer = (container: string): object => ({
+  type: 'ContainerResource',
+  containerResource: { ...AT_60, container },
+});
+const withProxy = (name: string): object =>
+  podWith({
+    containers: [
+      { name: 'proxy', resources: { requests: { cpu: '800m' } } },
+      { name, resources: { requests: { cpu: '200m' } } },
+    ],
+  });
+
+test.each(['worker', 'app'])('a ContainerResource is a share of the request of the container %s', (name) => {
+  const behavior = { scaleUp: { tolerance: '10m' } };
+  const { nodes } = read(withProxy(name), hpaWith([ofContainer(name)], { behavior }));
+  expect(nodes['worker-autoscaler'].params.spec).toMatchObject({
+    metrics: [{ resource: { target: { type: 'AverageValue', averageValue: '120m' } } }],
+    behavior,
+  });
+});
+
+test('the CPU of a sidecar is left out and named', () => {
+  const { nodes, guesses } = read(withProxy('worker'), hpaWith([ofContainer('proxy')]));
+  expect(nodes['worker-autoscaler']).toBeUndefined();
+  expect(guesses.get('nodes.worker.count')).toContain('the cpu of the container proxy');
+});
+
+test('an autoscaler that reaches zero on an external metric keeps one node, as a guess', () => {
+  const metrics = [
+    { type: 'Resource', resource: AT_60 },
+    { type: 'External', external: { metric: { name: 'SECRET' } } },
+  ];
+  const { nodes, guesses } = read(WORKER, hpaWith(metrics, { minReplicas: 0 }));
+  expect(nodes['worker-autoscaler'].params.spec.minReplicas).toBe(1);
+  expect(guesses.get('nodes.worker.count')).toMatch(/scaled to zero.*type External/);
+});
+
+test.each([
+  [0, 'has no replicas'],
+  ['$REPLICAS', 'not a number'],
+])('replicas of %s become one node, as a guess', (replicas, reason) => {
+  const { nodes, guesses } = read(podWith({}, replicas));
+  expect([nodes.worker.count, guesses.get('nodes.worker.count')]).toEqual([
+    1,
+    expect.stringContaining(reason),
+  ]);
+});
+
+test('keys that may affect capacity are listed, including unknown ones, but never their values', () => {
+  const container = {
+    image: 'SECRET',
+    env: [{ name: 'SECRET' }],
+    livenessProbe: { httpGet: { path: 'SECRET' } },
+    resources: { limits: { 'nvidia.com/gpu': 1 } },
+  };
+  const annotations = { 'kubernetes.io/egress-bandwidth': 'SECRET', note: 'SECRET' };
+  const spec = {
+    containers: [container],
+    initContainers: [{ name: 'migrate' }],
+    nodeSelector: { pool: 'SECRET' },
+    newKey: 'SECRET',
+  };
+  const { warnings } = read(
+    objectOf('Deployment', 'worker', { template: { metadata: { annotations }, spec } }),
+    objectOf('Service', 'front', { sessionAffinity: 'ClientIP' }),
+  );
+  expect(warnings.split('\n')).toEqual([
+    'These keys of Deployment worker may affect capacity, and are not imported: containers.livenessProbe, containers.resources.limits.nvidia.com/gpu, initContainers, kubernetes.io/egress-bandwidth, newKey and nodeSelector.',
+    'These keys of Service front may affect capacity, and are not imported: sessionAffinity.',
+  ]);
+});
+
+test('the defaults that the API server fills in are not listed', () => {
+  const container = { imagePullPolicy: 'Always', resources: {}, terminationMessagePolicy: 'File' };
+  const { warnings } = read(
+    podWith({
+      containers: [container],
+      dnsPolicy: 'ClusterFirst',
+      restartPolicy: 'Always',
+      securityContext: {},
+    }),
+    objectOf('Service', 'front', {
+      sessionAffinity: 'None',
+      internalTrafficPolicy: 'Cluster',
+      clusterIP: '10.0.0.1',
+    }),
+  );
+  expect(warnings).toBe('');
+});

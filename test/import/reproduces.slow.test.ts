@@ -1,6 +1,7 @@
 /** A run of an imported scenario agrees with the traces, and the import says what differs if it does not. */
 import { expect, test } from 'vitest';
 import { asOtlp, imported, type Sketch, simulate, times } from './imported.js';
+import { CROWD, historyOf, ONE_FAST_RESPONSE, SLOW_TAIL } from './summaries.js';
 
 const call = (at: number, ms: number, error = false): Sketch => ({
   service: 'api',
@@ -123,4 +124,30 @@ test('calls that all overlap, or of which only two do, are no pool', () => {
   expect(keywordsOf(times(15, (i) => pooled(durationsOf(i, 9), 9)))).toEqual(['parallel']);
   const starts = [0, 0, 10, 20, 30, 40, 50, 60];
   expect(keywordsOf(times(15, () => request(starts.map((at) => call(at, 9)))))).toEqual(['repeat 8']);
+});
+
+test.each([
+  ['one fast response', ONE_FAST_RESPONSE],
+  ['a slow tail', SLOW_TAIL],
+  ['more users than a short run has requests', CROWD],
+])('a load test with %s reproduces itself, without a failure', (_, statistics) => {
+  let errors: number | undefined;
+  const result = imported(historyOf(statistics), {
+    simulate(text) {
+      const simulation = simulate(text);
+      errors = simulation?.of({ target: 'service' })?.failures?.part;
+      return simulation;
+    },
+  });
+  const { simulated, measured } = result.found.comparisons[0]!;
+  expect([differencesIn(result), errors]).toEqual([[], 0]);
+  expect(result.found.agreeing).toEqual(['error rate', 'percentiles']);
+  expect(Math.abs(simulated! / measured - 1)).toBeLessThan(0.1);
+});
+
+test('slow traced requests at a high rate do not count as errors', () => {
+  const traces = asOtlp(times(40, () => ({ service: 'api', kind: 'server', at: 0, ms: 40_000 })));
+  const result = imported(traces, { simulate, sampling: 0.05, cores: ['api=unlimited'] });
+  expect(differencesIn(result)).toEqual([]);
+  expect(result.found.comparisons[0]!.simulated! / 40e9).toBeCloseTo(1, 2);
 });

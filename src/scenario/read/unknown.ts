@@ -1,14 +1,25 @@
 /** Reads `unknown`, which lists the settings whose real values are not known, such as capacities missing from traces. */
 import type { Node } from '../../language/document.js';
-import { itemsOf, join, type ParseContext, plain, received } from '../../language/section.js';
+import {
+  itemsOf,
+  join,
+  type ParseContext,
+  type PathProblem,
+  plain,
+  received,
+} from '../../language/section.js';
 import type { Scenario } from '../scenario.js';
 import { nodeIn, type Override, textIn } from '../settings.js';
-import type { Check } from './sweep.js';
 
 const EXAMPLE = 'nodes.api.params.cores';
 const PATH = /^(((nodes|clients)\.[^.]+|network)\.\S+|expect)$/;
 const GUESS_KEYS = ['setting', 'guess', 'reason'];
 const NO_VALUE: Node = { kind: 'scalar', value: null, text: '', offset: -1, exact: false };
+
+/** Returns the problems of the file if it had all these values. Each `offset` is that of the path. */
+type Check = (
+  all: readonly { readonly path: string; readonly value: Node; readonly offset: number }[],
+) => readonly PathProblem[];
 
 /**
  * Returns the listed paths that have no value in `root`, and the guesses that neither the file nor `settings` have
@@ -20,7 +31,7 @@ export function readUnknown(
   settings: readonly Override[] = [],
   check?: Check,
 ): Pick<Scenario, 'unknown' | 'guesses'> {
-  const paths = new Set<string>();
+  const unset: { path: string; value: Node; offset: number; at: string }[] = [];
   const guesses: { setting: string; reason: string }[] = [];
   for (const [index, item] of itemsOf(
     context,
@@ -38,14 +49,17 @@ export function readUnknown(
       const reason = reasonOf(context, item, at);
       const isKept = isSame(nodeIn(root, path), nodeIn(item, 'guess'));
       if (isKept && !settings.some((each) => each.path === path)) guesses.push({ setting: path, reason });
-    } else if (textIn(root, path) === undefined) {
-      paths.add(path);
-      // Report only problems in the path. Problems with the placeholder value have a different offset and are ignored.
-      for (const problem of check?.(path, NO_VALUE, item.offset) ?? [])
-        if (problem.offset >= item.offset && problem.offset < item.offset + path.length)
-          context.reportAt(problem.offset, at, problem);
-    }
+    } else if (textIn(root, path) === undefined)
+      unset.push({ path, value: NO_VALUE, offset: item.offset, at });
   }
+  // Report only problems in a path. Problems with the placeholder value have a different offset and are ignored.
+  for (const problem of (unset.length > 0 && check?.(unset)) || []) {
+    const own = unset.find(
+      ({ path, offset }) => problem.offset >= offset && problem.offset < offset + path.length,
+    );
+    if (own !== undefined) context.reportAt(problem.offset, own.at, problem);
+  }
+  const paths = new Set(unset.map(({ path }) => path));
   return { ...(paths.size > 0 && { unknown: [...paths] }), ...(guesses.length > 0 && { guesses }) };
 }
 
