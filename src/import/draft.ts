@@ -92,7 +92,8 @@ export class Draft {
 
   /** The keys of a mapping, such as the names of the node groups for `['nodes']`. */
   keys(path: Path): readonly string[] {
-    return Object.keys(this.get(path) ?? {});
+    const node = this.document.getIn(path, true);
+    return isMap(node) ? node.items.map(({ key }) => String(key)) : [];
   }
 
   private nodeOf(value: Written): Node {
@@ -157,14 +158,3 @@ function tidy(pair: Pair): void {
 
 const wrapped = (paragraph: string): string =>
   paragraph.replace(new RegExp(`(.{1,${WIDTH}})(?: |$)`, 'g'), ' $1\n').trimEnd();
-
-/** Turns a name from the user's data into a name for a group or an operation. */
-export function toScenarioName(text: string): string {
-  const words = text
-    .replace(/([a-z\d])([A-Z])/g, '$1-$2')
-    .toLowerCase()
-    .split(/[^a-z\d]+/)
-    .filter((word) => word !== '');
-  const name = words.join('-').slice(0, 48).replace(/-$/, '');
-  return /^[a-z]/.test(name) && name !== 'all' && name !== 'other' ? name : `the-${name || 'unnamed'}`;
-}

@@ -6,8 +6,10 @@ import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { Format, Found, Measurement } from '../found.js';
 import { sizeText } from '../sizes.js';
 import { withUsers } from './closed-loop.js';
-import { csvReader, numberOf, type Row, titlesOf } from './csv.js';
-import { arrivalsOf, Latencies, sampleBetween } from './latencies.js';
+import { csvReader, hasTitle, layoutIn, type Row } from './csv.js';
+import { jsonNumber } from './json-number.js';
+import { arrivalsOf, Latencies } from './latencies.js';
+import { sampleOf } from './summary-sample.js';
 
 /** A row of the history, with the number of requests since the start. */
 interface Moment {
@@ -23,26 +25,35 @@ const FAILURES = ['failure count', 'total failure count', '# failures'];
 /** The course of the load is estimated from at most this many requests. */
 const TIMES_MAX = 100_000;
 
-const numberIn = (row: Row, titles: readonly string[]) => numberOf(titles.map(row).find(Boolean));
+const isHeader = (titles: readonly string[]) => hasTitle(titles, 'name') && hasTitle(titles, ...REQUESTS);
 const ifKnown = (value: number) => (value >= 0 && value < Infinity ? value : undefined);
+
+/** Reads the first of these columns that has a value. Returns NaN if there is none, for which Locust writes N/A. */
+function numberIn(row: Row, titles: readonly string[]): number {
+  const title = titles.find((each) => (row.text(each) || 'N/A') !== 'N/A');
+  const number = title === undefined ? Number.NaN : row.number(title);
+  if (title !== undefined && Number.isNaN(number))
+    throw new Error(`${title} is "${row.text(title)}", and not a number`);
+  return number;
+}
 
 export const locustCsv: Format<string> = {
   name: 'Locust CSV',
-  matches: (head) =>
-    titlesOf(head).includes('name') && REQUESTS.some((each) => titlesOf(head).includes(each)),
+  matches: (head) => layoutIn(head, isHeader).titles !== undefined,
   start(file, found, head) {
-    const titles = titlesOf(head);
-    const isHistory = titles.includes('timestamp');
+    const layout = layoutIn(head, isHeader);
+    const titles = layout.titles!;
+    const isHistory = hasTitle(titles, 'timestamp');
     const percentiles = titles.filter((title) => /^\d\d?(\.\d+)?%$/.test(title));
     const names = new Map<string, Measurement>();
     const moments: Moment[] = [];
     let total: Measurement | undefined;
-    return csvReader(titles, {
+    return csvReader(layout, {
       add(row) {
         // With --csv-full-history, which adds a row for each name, percentiles cover only the last 10 s.
         const own = measurementOf(row, isHistory && names.size > 0 ? [] : percentiles, file);
-        if (!/^(Aggregated|Total)$/.test(row('name')!)) {
-          names.set(`${row('type') ?? row('method')} ${row('name')}`, own);
+        if (!/^(Aggregated|Total)$/i.test(row.text('name')!)) {
+          names.set(`${row.text('type') ?? row.text('method')} ${row.text('name')}`, own);
           return;
         }
         if (total !== undefined && (!isHistory || own.requests < total.requests)) {
@@ -53,8 +64,8 @@ export const locustCsv: Format<string> = {
         }
         total = own;
         moments.push({
-          seconds: numberOf(row('timestamp')),
-          users: numberOf(row('user count')),
+          seconds: row.seconds('timestamp'),
+          users: numberIn(row, ['user count']),
           requests: own.requests,
         });
       },
@@ -79,7 +90,7 @@ function measurementOf(row: Row, percentiles: readonly string[], source: string)
   if (!(Number.isSafeInteger(requests) && requests >= 0))
     throw new Error('the number of requests cannot be read');
   const stated = percentiles.map(
-    (title) => [Number(`${title.slice(0, -1)}e-2`), numberOf(row(title)) * MILLISECOND] as const,
+    (title) => [Number(`${title.slice(0, -1)}e-2`), numberIn(row, [title]) * MILLISECOND] as const,
   );
   // Percentiles are rounded to two digits, so they can lie outside the range of the response times.
   const known = [...new Map([[0.5, median ?? Number.NaN], ...stated])]
@@ -91,13 +102,15 @@ function measurementOf(row: Row, percentiles: readonly string[], source: string)
     source,
     isSummary: true,
     requests,
-    rate: ifKnown(numberOf(row('requests/s'))) || undefined,
+    rate: ifKnown(numberIn(row, ['requests/s'])) || undefined,
     failed: ifKnown(numberIn(row, FAILURES)),
     mean,
     quantiles: known.filter(({ quantile }) => quantile === 0.5 || requests >= valuesNeeded(quantile)),
     // Only the last row of a history needs its sample.
     get sample() {
-      return known.length === 0 ? undefined : sampleBetween(min, known, max, requests);
+      return known.length === 0 || requests === 0
+        ? undefined
+        : sampleOf({ requests, quantiles: known, mean, min, max });
     },
     sizes: { responseSize: sizeText(statistic('average content size')) },
   };
@@ -147,11 +160,14 @@ export const locustJson: Format<unknown> = {
     Array.isArray(first) && first[0]?.response_times !== undefined && 'num_requests' in first[0],
   start: (source, found) => ({
     add(item) {
-      const entries = item as readonly Entry[];
-      const all = (key: Exclude<keyof Entry, 'response_times'>) => entries.map((each) => each[key]);
+      // A name without requests has no time of the last one.
+      const entries = (item as readonly Entry[]).filter((each) => each.num_requests !== 0);
+      const all = (key: Exclude<keyof Entry, 'response_times'>) =>
+        entries.map((each) => jsonNumber(each[key], key));
       const latencies = new Latencies();
       for (const { response_times: counts } of entries)
-        for (const [ms, count] of Object.entries(counts)) latencies.add(Number(ms) * MILLISECOND, count);
+        for (const [ms, count] of Object.entries(counts))
+          latencies.add(Number(ms) * MILLISECOND, jsonNumber(count, 'a count of response_times'));
       const requests = sumOf(all('num_requests'));
       const seconds = Math.max(...all('last_request_timestamp')) - Math.min(...all('start_time'));
       const measurement = {

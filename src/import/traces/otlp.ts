@@ -62,18 +62,19 @@ function readResource(
 ): void {
   const textOf = (name: string) => resource?.attributes?.find(({ key }) => key === name)?.value?.stringValue;
   const service = textOf('service.name') ?? 'unknown service';
+  const namespace = textOf('service.namespace');
   const instance = INSTANCE_KEYS.map(textOf).find((each) => each !== undefined) ?? '';
   readEach(scopeSpans ?? instrumentationLibrarySpans, ({ spans }) =>
-    store.addEach(spans, (span) => readSpan(span, service, instance)),
+    store.addEach(spans, (span) => readSpan(span, { service, namespace, instance })),
   );
 }
 
-function readSpan(span: OtlpSpan, service: string, instance: string): Reading {
+function readSpan(span: OtlpSpan, origin: Pick<Reading, 'service' | 'namespace' | 'instance'>): Reading {
   const attributes = new Attributes();
   for (const { key, value } of span.attributes ?? [])
     attributes.set(key, value?.stringValue ?? value?.intValue ?? value?.doubleValue ?? value?.boolValue);
   attributes.kind = kindOf(span.kind ?? 1);
-  attributes.isError ||= span.status?.code === 2 || span.status?.code === 'STATUS_CODE_ERROR';
+  attributes.isError ||= Number(span.status?.code) === 2 || span.status?.code === 'STATUS_CODE_ERROR';
   // Consistent probability sampling writes its rejection threshold as a hexadecimal fraction.
   const threshold = span.traceState && /\bth:([\da-f]+)/.exec(span.traceState)?.[1];
   if (threshold) attributes.sampling = 1 - Number.parseInt(threshold.padEnd(14, '0'), 16) / 0x100000000000000;
@@ -85,7 +86,21 @@ function readSpan(span: OtlpSpan, service: string, instance: string): Reading {
   const duration = (Number(end.slice(0, -9)) - seconds) * 1e9 + Number(end.slice(-9)) - nanos;
   const { traceId: trace, spanId: id, parentSpanId: parent, name = '' } = span;
   const links = span.links?.map(({ traceId = '', spanId = '' }) => ({ trace: traceId, id: spanId }));
-  return { trace, id, parent, links, service, instance, name, seconds, nanos, duration, attributes };
+  const { service, namespace, instance } = origin;
+  return {
+    trace,
+    id,
+    parent,
+    links,
+    service,
+    namespace,
+    instance,
+    name,
+    seconds,
+    nanos,
+    duration,
+    attributes,
+  };
 }
 
 /** Protobuf writes a time that is not set as 0, or omits it. */
