@@ -58,7 +58,7 @@ function* testCollapse(found: Findings, inquiry: Inquiry): Procedure<Findings> {
   );
   const down = yield* staysDown(
     forced,
-    { lasts, length: Math.min(lengthOf(calm), GROWTH * length) },
+    { quietAfter, length: Math.min(lengthOf(calm), GROWTH * length) },
     inquiry,
   );
   if (down === undefined) return found;

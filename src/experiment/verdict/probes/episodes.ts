@@ -29,6 +29,7 @@ import {
 import { calmRuns, forcedRun, hasRecovered, isOfLongRun, seedsIn, staysDown } from './episodes/forcing.js';
 import { isWeighted, overLongRun, resultIn, strainOf, type Tested } from './episodes/long-run.js';
 import {
+  countsIn,
   episodesIn,
   isExpected,
   lengthOf,
