@@ -29,3 +29,8 @@ export interface Episode {
   /** A run of failures or a window is over. At its worst, it lacked this many failures to reach the threshold. */
   peaked(lacking: number): void;
 }
+
+export type DeclareEpisode = (spec: EpisodeSpec) => Episode;
+
+/** An alternative with at most this share may be too rare for the runs of a verdict. */
+export const RARE_SHARE = 0.05;

@@ -9,7 +9,8 @@ import { MS, S } from '../support/scenario.js';
 import { models } from './models.js';
 
 const KINDS = FAULTS.map(({ name }) => name).filter(
-  (name) => !['fail', 'respond', 'migrate', 'hold-next', 'drop-next', 'outage', 'twin'].includes(name),
+  (name) =>
+    !['fail', 'respond', 'migrate', 'hold-next', 'drop-next', 'outage', 'twin', 'force'].includes(name),
 );
 
 const FILE = `

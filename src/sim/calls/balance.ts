@@ -12,10 +12,10 @@ import { leastConnections, peakEwma } from '../../model/balancing/least.js';
 import type { Candidate, Picker } from '../../model/balancing/picker.js';
 import { powerOfChoices } from '../../model/balancing/random.js';
 import { smoothWeighted } from '../../model/balancing/round-robin.js';
+import type { DeclareEpisode } from '../../model/episode.js';
 import type { NodeId, RequestSpec } from '../../model/message.js';
 import type { Router } from '../../model/model.js';
 import type { Balance, Cause, PrimaryBalance } from '../../model/policy.js';
-import type { DeclareEpisode } from '../world/episodes.js';
 
 export const BALANCES: readonly Variant[] = [
   {

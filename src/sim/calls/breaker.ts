@@ -8,8 +8,8 @@
 
 import type { Instant } from '../../kernel/time.js';
 import type { Variant } from '../../language/variants.js';
+import type { DeclareEpisode } from '../../model/episode.js';
 import type { Breaker as BreakerData } from '../../model/policy.js';
-import type { DeclareEpisode } from '../world/episodes.js';
 import { Trips } from './breaker/trips.js';
 import { callsMin, createWindow } from './breaker/windows.js';
 

@@ -3,7 +3,7 @@
 import { drawFrom } from '../../kernel/hash.js';
 import { percentNotation } from '../../language/quantity-format.js';
 import type { Episode } from '../../model/episode.js';
-import { type DeclareEpisode, type Episodes, RARE_SHARE } from '../world/episodes.js';
+import { type DeclareEpisode, RARE_SHARE } from '../../model/episode.js';
 import { OTHER } from './compile.js';
 
 interface RareBranch {
@@ -61,7 +61,7 @@ export class Branches {
 }
 
 export const branchesOf = (
-  episodes: Episodes,
+  episodes: { sharedBy<T>(group: string, name: string, create: (declare: DeclareEpisode) => T): T },
   group: string,
   step: string,
   shares: readonly number[],

@@ -11,9 +11,9 @@ import type { Stream } from '../../kernel/random.js';
 import { keyPicker } from '../../language/keys/index.js';
 import { ownKey, unownedKey } from '../../language/keys/own.js';
 import type { Episode } from '../../model/episode.js';
+import { type DeclareEpisode, RARE_SHARE } from '../../model/episode.js';
 import type { RequestSpec } from '../../model/message.js';
 import { DELETE, type OperationKinds } from '../../model/operations.js';
-import { type DeclareEpisode, RARE_SHARE } from '../world/episodes.js';
 import { ReadAhead } from '../world/read-ahead.js';
 import type { ClientGroup } from './client-group.js';
 

@@ -9,15 +9,16 @@ import {
 import { type Timeline, Track } from '../../analysis/record/track.js';
 import { put, sumOf } from '../../kernel/collect.js';
 import type { Duration } from '../../kernel/time.js';
-import type { Episode, EpisodeSpec } from '../../model/episode.js';
+import type { DeclareEpisode, Episode, EpisodeSpec } from '../../model/episode.js';
 import type { NodeId } from '../../model/message.js';
-import type { Node } from './node.js';
 
-/** An alternative with at most this share may be too rare for the runs of a verdict. */
-export const RARE_SHARE = 0.05;
-
-/** Declares an episode of a node or a group. */
-export type DeclareEpisode = (spec: EpisodeSpec) => Episode;
+/** What is read of a node. */
+interface Node {
+  readonly id: NodeId;
+  readonly group: { readonly name: string };
+  readonly incarnation: number;
+  readonly mode: string;
+}
 
 /** The declarations of one process of a node. Those without a node belong to the whole group. */
 interface Declared {

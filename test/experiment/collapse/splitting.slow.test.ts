@@ -5,7 +5,7 @@ import { mean, meanInterval } from '../../../src/analysis/stats/interval.js';
 import { processOf } from '../../../src/experiment/collapse/excursions.js';
 import { ladderOf, type Process, rateOf } from '../../../src/experiment/collapse/splitting.js';
 import { runProcedureHere } from '../../../src/experiment/run-one.js';
-import { meanTimeOf } from '../../../src/experiment/verdict/mean-time.js';
+import { meanTimeOf } from '../../../src/experiment/verdict/probes/mean-time.js';
 import { createStreams } from '../../../src/kernel/random.js';
 import { SECOND } from '../../../src/kernel/time.js';
 import { effort } from '../../support/effort.js';

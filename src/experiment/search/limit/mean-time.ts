@@ -4,7 +4,7 @@ import type { MeanTime } from '../../../analysis/results/stability.js';
 import { SECOND } from '../../../kernel/time.js';
 import { examine } from '../../collapse/examine.js';
 import type { Trial } from '../../collapse/trial.js';
-import { meanTimeOf } from '../../verdict/mean-time.js';
+import { meanTimeOf } from '../../verdict/probes/mean-time.js';
 import { runProcedure } from '../../verdict/variants.js';
 import type { Laboratory } from './laboratory.js';
 

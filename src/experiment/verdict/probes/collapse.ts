@@ -14,13 +14,13 @@ import { feedbackFrom } from '../../run/feedback.js';
 import { changesOf } from '../../run/stated-changes.js';
 import { ALLOWANCE, COLLAPSE, GROWTH } from '../constants.js';
 import { operationsOf } from '../evaluator.js';
-import { meanTimeOf } from '../mean-time.js';
 import { extremesOf } from '../statistics/extremes.js';
 import { confirmedMiss, type Inquiry, isComplete, isMissed, type Procedure, type Trial } from '../trials.js';
 import { calmRuns, forcedRun, isOfLongRun, staysDown } from './episodes/forcing.js';
 import { lengthOf } from './episodes/rates.js';
 import { reportOf } from './episodes/report.js';
 import { type Findings, firmReasonsOf, missedIn, type Probe, withFacts } from './findings.js';
+import { meanTimeOf } from './mean-time.js';
 
 export const spontaneousCollapse: Probe = {
   applies: (measured) =>

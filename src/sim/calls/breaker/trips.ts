@@ -2,9 +2,8 @@
 
 import type { Trip } from '../../../kernel/threshold.js';
 import type { Instant } from '../../../kernel/time.js';
-import type { Episode } from '../../../model/episode.js';
+import type { DeclareEpisode, Episode } from '../../../model/episode.js';
 import type { Breaker } from '../../../model/policy.js';
-import type { DeclareEpisode } from '../../world/episodes.js';
 import { callsMin, type Window } from './windows.js';
 
 type Settings = Exclude<Breaker, { readonly kind: 'none' }>;

@@ -3,15 +3,15 @@
  * then give unbiased estimates of the rate. Each is one job; see `collapse/splitting.ts`.
  */
 
-import { mean, meanInterval } from '../../analysis/stats/interval.js';
-import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
-import { feedbackFrom } from '../run/feedback.js';
-import { withoutRecurring, withTimes } from '../run/other-times.js';
-import type { PlannedScenario } from '../run/run-plan.js';
-import { seedsOf } from '../run/simulate.js';
-import type { Splitting, SplittingPlan } from '../run/splitting.js';
-import { CLEAR_FACTOR, COLLAPSE } from './constants.js';
-import { checking, type Procedure } from './trials.js';
+import { mean, meanInterval } from '../../../analysis/stats/interval.js';
+import { type Duration, MILLISECOND, SECOND } from '../../../kernel/time.js';
+import { feedbackFrom } from '../../run/feedback.js';
+import { withoutRecurring, withTimes } from '../../run/other-times.js';
+import type { PlannedScenario } from '../../run/run-plan.js';
+import { seedsOf } from '../../run/simulate.js';
+import type { Splitting, SplittingPlan } from '../../run/splitting.js';
+import { CLEAR_FACTOR, COLLAPSE } from '../constants.js';
+import { checking, type Procedure } from '../trials.js';
 
 export interface MeanTime {
   /** In ns. `high` may be `Infinity`. Absent if the levels made no progress, or the work did not suffice. */
