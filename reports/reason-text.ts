@@ -24,12 +24,15 @@ export function reasonText(reason: Reason): string {
       return growingReasonText(reason);
     case 'drift':
       return `${driftText(reason)}. To follow it further, raise effort, as in --set effort=4`;
+    case 'wandering queue':
+      return `${reasonFact(reason)}. Add capacity, or follow it further with --set effort=4`;
     case 'leak':
       return `${leakText(reason)}, which is after the end of the run. To see the effect, use --set duration=${Math.ceil(LEAK_MARGIN * reason.exhausted_s!)}s`;
     case 'crash loop':
       return `${reasonFact(reason)}. To see the longest back-off, use --set duration=${reason.needs_s}s`;
     case 'resizing':
       return `${reasonFact(reason)}. Use --set duration=${reason.needs_s}s, or start the group at the size at which it settles`;
+    case 'deferred work':
     case 'dormant defect':
     case 'moving sessions':
       return `${reasonFact(reason)}. Use --set duration=${reason.needs_s}s`;
@@ -78,6 +81,10 @@ export function reasonFact(reason: Reason): string {
       return `${reason.cause === 'load' ? 'a lack of memory' : `a ${reason.cause}`} kills ${reason.node} after ${secondsText(reason.lifetime_s)}, and the runs end while the back-off of its restarts still grows`;
     case 'resizing':
       return `the runs end before the size of ${reason.group} has settled: it has ${formatCount(reason.size, 'node')}, and its autoscaler wants ${formatCount(reason.wanted)}`;
+    case 'wandering queue':
+      return `the queue for the ${reason.resource} of ${reason.group} has not settled after ${secondsText(reason.at_s)}: it wanders around ${formatCount(Math.round(reason.level))}, as it would at exactly 100 % load`;
+    case 'deferred work':
+      return `the runs end before work that is put off for ${secondsText(reason.delay_s)} comes back to ${reason.group}, and that load could break a bound`;
     case 'dormant defect':
       return `the runs end before the defect of ${reason.version} of ${reason.group} has begun`;
     case 'moving sessions':

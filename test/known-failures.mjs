@@ -21,10 +21,6 @@ export const KNOWN_FAILURES = [
   },
   { id: 'agreement/70', right: 'every estimate within 10 % of the runs', today: 'part3 throughput' },
 
-  // The queue is a random walk, and the model states no demand for the arithmetic.
-  { id: 'backlog/a late peak', right: 'no PASS at exactly the capacity', today: 'pass' },
-  { id: 'backlog/an early peak', right: 'no PASS at exactly the capacity', today: 'pass' },
-
   // This mutant has 100,000 nodes. The mutants change when a scenario is added or removed.
   {
     id: 'bad-input/scenario-817',

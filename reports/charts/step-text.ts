@@ -65,7 +65,8 @@ export function briefReason(
   // A verdict needs more confidence than one interval has, so an interval within the bound can leave a value undecided.
   if (main.kind === 'expectation') return shown?.reason?.kind === 'close' ? 'too few runs' : undefined;
   if (main.kind === 'growing backlog') return `the backlog of ${main.backlog.group} grows`;
-  if (main.kind === 'drift') return `${main.group} has not settled`;
+  if (main.kind === 'drift' || main.kind === 'wandering queue') return `${main.group} has not settled`;
+  if (main.kind === 'deferred work') return 'runs end before deferred work returns';
   if (main.kind === 'no success') return `no operation of ${main.client} succeeds`;
   if (main.kind === 'overcommitted') return 'a machine runs out of memory';
   if (main.kind === 'leak') return 'runs end before a leak fills the memory';

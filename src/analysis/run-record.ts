@@ -13,6 +13,7 @@ import type { ResourceMetrics } from './metrics/resource.js';
 import type { Sample } from './metrics/sample.js';
 import type { StationMetrics, VersionUsage } from './metrics/station.js';
 import type { Observed } from './observed.js';
+import type { DeferredWork } from './record/deferred.js';
 import type { KeyTally } from './record/key-tally.js';
 import type { Slices } from './record/slices.js';
 import type { TimeSeries } from './record/time-series.js';
@@ -83,6 +84,8 @@ export interface RunRecord extends Observed {
   readonly meters: readonly ResourceMetrics[];
   /** The requests that timed out, were refused or were shed, if there are any. */
   readonly failedCalls?: readonly FailedCalls[];
+  /** The work that timers have put off in the measured period, if there is any. */
+  readonly deferred?: readonly DeferredWork[];
   /** The groups that change size, if there are any. */
   readonly deployments?: readonly DeploymentRecord[];
   /** Present if nodes did not fit on their machines. */

@@ -297,6 +297,11 @@ export interface Context<T extends ModelTypes> {
   /** Counts uses of a time whose `Fact` has this name in `seenIn`, if no resource or measure records them. No result shows it. */
   countUse(name: string, by: number): void;
   /**
+   * Counts work that a timer has put off, such as a delayed redelivery: after `delay`, the group of `node` gets this operation.
+   * A verdict then continues a run until such work has come back. The retries of a call policy are counted without this.
+   */
+  countDeferred(node: NodeId, operation: string, delay: Duration): void;
+  /**
    * Records a value of one of the model's `measures`: ns for a duration, a number for a count, a boolean for a share.
    * Values recorded during the warm-up are ignored, unless the measure is recorded only at time 0.
    * For work that will never finish, record the duration `Infinity`, which exceeds every bound.

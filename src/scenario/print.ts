@@ -201,7 +201,7 @@ function inEffect<P extends Partial<Policy>>(policy: P, usage: Usage): P {
 }
 
 /** Drops the parameters that have no effect. It repeats, because dropping one may leave another without effect. */
-function paramsInEffect(model: AnyModel, params: NodeGroup['params']): NodeGroup['params'] {
+export function paramsInEffect(model: AnyModel, params: NodeGroup['params']): NodeGroup['params'] {
   const unused = unusedParams(model, { ...defaultSettings(model), ...params }).map(({ param }) => param);
   const rest = Object.entries(params).filter(([name]) => !unused.includes(name));
   return rest.length === Object.keys(params).length

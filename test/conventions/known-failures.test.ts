@@ -17,7 +17,6 @@ const namedIn = (file: string, pattern: RegExp) =>
 
 const SUITES: Readonly<Record<string, readonly string[]>> = {
   agreement: [...designs().map(({ title }) => title), ...numbered(SIZES.agreement)],
-  backlog: namedIn('experiment/verdict/steadiness/growth', /\['(.+ peak)',/g),
   'bad-input': numbered(SIZES.badScenarios, 'scenario-'),
   collapse: numbered(SIZES.collapse),
   corpus: QUESTIONS,

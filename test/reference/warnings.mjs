@@ -16,6 +16,8 @@ const ACTIONS = {
   growing: CAPACITY,
   exempt: 'Add an expectation for that key class if its delay matters.',
   drift: CAPACITY,
+  'wandering queue': CAPACITY,
+  'deferred work': LONGER,
   'too short': LONGER,
   leak: LONGER,
   'crash loop': LONGER,

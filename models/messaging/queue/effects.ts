@@ -50,7 +50,8 @@ export function perform(state: State, entry: Entry, effects: readonly Effect[], 
   for (const effect of effects) {
     const { kind } = effect;
     if (kind === 'deliver' || kind === 'channel' || kind === 'released') continue;
-    if (kind !== 'discarded') ctx.count(kind);
+    if (kind === 'deferred') countDeferred(state, effect, ctx);
+    else if (kind !== 'discarded') ctx.count(kind);
     if (kind === 'acked') measureAge(ctx, 'done', state.queue, effect.message, entry.at);
     else if (kind === 'discarded') measureUnfinished(ctx, state.queue, effect.message, effect.wasDelivered);
     else if (kind === 'published') {
@@ -64,6 +65,15 @@ export function perform(state: State, entry: Entry, effects: readonly Effect[], 
   if (entry.request === undefined) return;
   if (isRefused) ctx.fail(entry.request, FULL);
   else ctx.ok(entry.request, null);
+}
+
+function countDeferred(
+  { queue }: State,
+  { f, subscription, delay }: Extract<Effect, { kind: 'deferred' }>,
+  ctx: Ctx,
+): void {
+  const [consumer] = queue.setup.seats.entries().find(([, seat]) => seat.subscription === subscription) ?? [];
+  if (consumer !== undefined) ctx.countDeferred(consumer, f, delay);
 }
 
 function deliver(state: State, delivery: Deliver, ctx: Ctx): void {

@@ -228,7 +228,7 @@ function* afterFailure(
   result: CallResult,
   ctx: Ctx,
 ): Process<'retry' | 'moved' | 'given up'> {
-  const { maxDeliveries, backoff, deadLetterTopic, log } = ctx.params;
+  const { maxDeliveries, backoff, retryTopics = [], retryDelays, deadLetterTopic, log } = ctx.params;
   const isFinal = !result.ok && result.status === 'no';
   const { transaction } = lane;
   if (!transaction?.hasFailed && (isFinal || lane.failures.get(offset)! >= maxDeliveries)) {
@@ -242,7 +242,11 @@ function* afterFailure(
     const request = { f: topic, key, value, meta: delivering({ id, redelivered: true }) };
     if ((yield* (transaction ? callerIn(transaction, ctx) : ctx).call(log, request)).ok) {
       ctx.count(retryTopic === undefined ? 'dead letters' : 'records retried later');
-      if (retryTopic !== undefined) return 'moved';
+      if (retryTopic !== undefined) {
+        const delay = retryDelays[retryTopics.indexOf(retryTopic)]!;
+        ctx.countDeferred(ctx.self, lane.progress.route.operation, delay);
+        return 'moved';
+      }
       state.group.dead.push(id);
       return 'given up';
     }

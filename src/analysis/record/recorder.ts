@@ -8,6 +8,7 @@ import type { Duration, Instant } from '../../kernel/time.js';
 import { Allowance } from './allowance.js';
 import { flowChecksum, totalsChecksum, visitChecksum } from './checksum.js';
 import { CounterRecorder } from './counter.js';
+import { DeferredCounts } from './deferred.js';
 import { FlowRecorder } from './flow.js';
 import { Gauge, type LevelListener } from './gauge.js';
 import { ALL_TIME, type Grid } from './grid.js';
@@ -57,6 +58,7 @@ export class SeriesRecorder implements Timeline {
   private readonly allowances = new Map<string, Allowance>();
   private readonly measures: MeasureRecorder[] = [];
   private readonly undeclared = new Map<string, Map<string, MeasureRecorder>>();
+  readonly deferred: DeferredCounts;
   private readonly uses = new Map<string, Map<string, Gauge>>();
   private readonly counters: CounterRecorder[] = [];
   private readonly events = new Map<
@@ -68,7 +70,9 @@ export class SeriesRecorder implements Timeline {
   constructor(
     public borders: readonly Instant[],
     readonly clock: Clock,
-  ) {}
+  ) {
+    this.deferred = new DeferredCounts(clock);
+  }
 
   operations(group: string, options: OperationOptions = {}): OperationRecorder {
     return this.clients.get(group) ?? put(this.clients, group, new OperationRecorder(this, group, options));

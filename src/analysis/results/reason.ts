@@ -57,6 +57,25 @@ export const reason = z
         reached_s: number('The projected time.'),
       }).exactOptional(),
     }),
+    worded(
+      'wandering queue',
+      'A queue neither grows nor drains when the continuation has spent its budget of events.',
+      {
+        group: text('The node group.'),
+        resource: text('The resource.'),
+        level: number('The mean length of the queue, on all nodes together.'),
+        at_s: number('The end of the continuation.'),
+      },
+    ),
+    worded(
+      'deferred work',
+      'The runs end before work that a timer has put off comes back, and it could break a bound.',
+      {
+        group: text('The node group that will get the work.'),
+        delay_s: number('The time for which it is put off.'),
+        needs_s: number('The duration that each run would need.'),
+      },
+    ),
     worded('leak', 'The runs end before a leak exhausts a memory limit.', leakFields),
     worded(
       'crash loop',

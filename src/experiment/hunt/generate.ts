@@ -25,6 +25,7 @@ import { hasPrograms } from '../run/simulate/programs.js';
 import type { Models } from '../run/simulate.js';
 import { withinAssumptions } from './fault-assumptions.js';
 import { clusterOf, drawSpan, generateFaults, generateScheduledFaults, withText } from './generate/faults.js';
+import { outlastingTimers } from './generate/long-timers.js';
 import { longRunOf } from './generate/longer-runs.js';
 import { generateNetwork, usualNetwork } from './generate/network.js';
 import { inSizeOf, isLarge } from './generate/smaller-cases.js';
@@ -115,17 +116,18 @@ const SCHEDULED_FAULTS_MIN = 3;
 
 /** The scenario of a seed. Each part has its own random stream, so that they do not affect each other. */
 export function generateScenario(cases: Cases, models: Models, seed: string): Scenario {
-  const { variants, hunting, probeResults, readable } = cases;
+  const { variants, probeResults, readable } = cases;
   const streams = createStreams(seed);
   const choose = (purpose: string): Choose => chooseBy(streams.named(`hunt/${purpose}`));
-  const drawn = readable && generateVariant(choose, hunting.vary, readable, models);
+  const drawn = readable && generateVariant(choose, cases.hunting.vary, readable, models);
   const listed = variants.length === 1 ? variants[0]! : oneOf(choose('vary'), variants);
   // Use the expectations of the first variant, because a property test may have replaced those in the file.
-  const variant = withHuntDefaults(drawn ? { ...drawn, expect: variants[0]!.expect } : listed);
+  const stated = withHuntDefaults(drawn ? { ...drawn, expect: variants[0]!.expect } : listed);
+  const [variant, hunting] = outlastingTimers(seed, choose, stated, models, cases.hunting, probeResults);
   const runsPrograms = hasPrograms(variant);
   const ofPrograms = (share: keyof typeof OF_PROGRAMS) =>
     runsPrograms && chance(choose(share), OF_PROGRAMS[share]);
-  const isResized = probeResults !== undefined && mayBeResized(variant, hunting);
+  const isResized = probeResults !== undefined && variant === stated && mayBeResized(variant, hunting);
   const sized = isResized ? inSizeOf(seed, choose('size'), variant, models, hunting, probeResults) : variant;
   const { base, observed, assumed } = baseOf(
     isResized && chance(choose('long'), LONG) ? longRunOf(sized, models, probeResults) : sized,

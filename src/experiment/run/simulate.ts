@@ -322,6 +322,7 @@ export class Run {
     const timeSeries = recorder.read(grid, faultEvents(faults));
     const pods = reached.pods.map((read) => read(timeSeries));
     const pauses = pods.flatMap((each) => each.pauses ?? []);
+    const deferred = recorder.deferred.read(timeSeries, period);
     const misfits = [
       ...parts.control.misfits(reached.horizon),
       ...reached.moving,
@@ -369,6 +370,7 @@ export class Run {
       ...(pods.length > 0 && { pods: pods.map(({ use }) => use) }),
       ...(pauses.length > 0 && { pauses }),
       ...(deployments.length > 0 && { deployments }),
+      ...(deferred.length > 0 && { deferred }),
       ...(misfits.length > 0 && { misfits }),
       ...(preparation?.initial && { prepared: preparation.facts }),
       ...parts.subjects.read(windowed, scenario, { stations, meters }),

@@ -44,6 +44,7 @@ export interface RunSummary
     | 'violations'
     | 'prepared'
     | 'deployments'
+    | 'deferred'
     | 'misfits'
     | 'pods'
     | 'aborted'
@@ -143,6 +144,7 @@ export function summarise(
     ...(record.sqlErrors && { sqlErrors: record.sqlErrors }),
     ...(record.prepared && { prepared: record.prepared }),
     ...(record.deployments && { deployments: record.deployments }),
+    ...(record.deferred && { deferred: record.deferred }),
     ...(record.misfits && { misfits: record.misfits }),
     ...(record.pods && { pods: record.pods }),
     ...(record.costs && { costs: record.costs }),

@@ -73,6 +73,16 @@ export const DAILY_BACKLOG = {
 /** The index of the first seed that confirms a miss. No experiment reaches it by its stopping rule. */
 export const FRESH_FROM = 1000;
 
+/** Work that timers have put off. */
+export const DEFERRED = {
+  /** It is followed as a precaution if it could take this share of the distance to a bound, or to saturation. */
+  noticeable: 0.1,
+  /** From this share on, there is no pass without a run that reaches it. */
+  threat: 0.5,
+  /** More must have been put off than has come back, by this many standard errors. */
+  errors: 3,
+} as const;
+
 // Stopping
 
 /** The error probability of each early check, as a share of that of the last check. */
@@ -230,6 +240,17 @@ export const UNEVEN_MIN = 4;
 
 /** A queue that rejects more than this share of its work is often full. */
 export const REJECTED_MAX = 0.01;
+
+/** A queue at exactly 100 % load is a random walk. After 10,000 jobs, about 1 in 100 such queues misses one of these conditions. */
+export const WANDERING = {
+  /** Its mean length and its lower quartile exceed these shares of the square root of its jobs. */
+  mean: 0.1,
+  quartile: 0.05,
+  /** The changes from one window to the next, relative to the variance (von Neumann's ratio). It is 2 for independent levels. */
+  changes: 1,
+  /** Its servers are idle for less than this many standard errors of their load. */
+  errors: 3,
+} as const;
 
 // Hazards
 

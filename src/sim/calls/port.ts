@@ -20,6 +20,8 @@ export interface CallsPort {
   readonly count: (node: NodeId, what: string) => void;
   /** Counts a request that reached the timeout of its policy or of its handshake, or a node that is down. */
   readonly countFailure?: (edge: Edge, cause: 'timeout' | 'handshake' | 'refused', timeout: number) => void;
+  /** Counts an operation that waits for its next attempt. */
+  readonly countDeferred?: (callee: string, operation: string, pause: number) => void;
   /** The caller no longer waits for the response to this request. */
   readonly abandoned?: (request: number) => void;
   readonly name: (node: NodeId) => string;

@@ -41,15 +41,14 @@ export function sendHedge(engine: Engine, operation: Operation, nth: number): vo
 }
 
 function hedgeAfterFailure(engine: Engine, operation: Operation, response: Response, most: number): boolean {
-  const { edge, policy, hedges, until } = operation;
+  const { policy, hedges } = operation;
   const retries = retriesOf(operation);
   const pause = agreedPause(policy, 0, response.failure?.retryAfter);
   if (pause === Infinity) operation.hedges = most;
   else if (hedges < most && mayAdd(engine, operation)) {
     countHedge(engine, operation);
     retries.scheduled++;
-    engine.ledger.paused.add(operation);
-    engine.laterAt(edge, Math.min(until, engine.inTime(edge, pause)), () => {
+    putOff(engine, operation, pause, () => {
       retries.scheduled--;
       if (!operation.over && !retries.givenUp) engine.start(operation);
     });
@@ -84,10 +83,18 @@ function scheduleRetry(engine: Engine, operation: Operation, response: Response,
       engine.attempt(operation);
     }
   };
-  if (pause > 0) engine.ledger.paused.add(operation);
   if (pause === 0) retry();
-  else engine.laterAt(edge, Math.min(at, until), retry);
+  else putOff(engine, operation, pause, retry);
   return true;
+}
+
+/** Calls `go` after the pause, or at the deadline if that comes first. */
+function putOff(engine: Engine, operation: Operation, pause: Duration, go: () => void): void {
+  const { edge, until, outgoing } = operation;
+  const at = engine.inTime(edge, pause);
+  if (at < until) engine.port.countDeferred?.(edge.group, outgoing.request.f, pause);
+  engine.ledger.paused.add(operation);
+  engine.laterAt(edge, Math.min(at, until), go);
 }
 
 /** Returns the pause before the next retry in ns, or `Infinity` if the server's response rules out a retry. */

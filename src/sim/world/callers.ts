@@ -99,6 +99,7 @@ export class Callers {
       run: (node, run) => world.callback(nodes[node]!, run),
       count: (node, what) => nodes[node]!.ctx.count(what),
       countFailure: this.countFailure.bind(this),
+      countDeferred: (callee, operation, pause) => world.recorder.deferred.add(callee, operation, pause),
       abandoned: (id) => world.network.transfers?.abandon(id),
       name: (node) => nodes[node]!.name,
       canRespond: (node) =>

@@ -389,6 +389,10 @@ export class NodeContext implements ContextWithTimers {
     count(this.world, this.node, name, by);
   }
 
+  countDeferred(node: NodeId, operation: string, delay: Duration): void {
+    this.world.recorder.deferred.add(this.world.nodes[node]!.group.name, operation, delay);
+  }
+
   countUse(name: string, by: number): void {
     this.world.recorder.countUse(this.node.group.name, name, by);
   }

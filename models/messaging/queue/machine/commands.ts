@@ -110,5 +110,7 @@ export type Effect =
       readonly subscription: number;
       readonly why: string;
     }
+  /** A message will be delivered to a subscription only after `delay`. */
+  | { readonly kind: 'deferred'; readonly f: string; readonly subscription: number; readonly delay: Duration }
   | { readonly kind: 'dead-lettered'; readonly number: number }
   | { readonly kind: 'channel'; readonly consumer: NodeId };

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../../src/model/index.js';
 import { type Channel, type Receipt, TIMED_OUT, type Verdict } from './commands.js';
 import { checkAt, dispatch, hold, updateTurn } from './dispatch.js';
 import { remove } from './heap.js';
-import { finish, kill, makeReady } from './items.js';
+import { deferred, finish, kill, makeReady } from './items.js';
 import { dispatchWithinLimit } from './overflow.js';
 import { retry, takeBack } from './redelivery.js';
 import type { Consumer, Item, Queue, Subscription } from './state.js';
@@ -51,8 +51,9 @@ export function leave(queue: Queue, nodes: readonly NodeId[]): void {
     consumers.splice(consumers.indexOf(consumer), 1);
     queue.consumers.delete(consumer.node);
     queue.effects.push({ kind: 'channel', consumer: consumer.node });
-    if (queue.setup.params.onDisconnect === 'requeue')
-      for (const item of heldBy(queue, consumer)) takeBack(queue, item);
+    for (const item of heldBy(queue, consumer))
+      if (queue.setup.params.onDisconnect === 'requeue') takeBack(queue, item);
+      else deferred(queue, item, item.deadline);
   }
   for (const { subscription } of leaving) dispatchWithinLimit(queue, queue.subscriptions[subscription]!);
 }
@@ -79,7 +80,8 @@ export function settle(queue: Queue, receipt: Receipt, verdict: Verdict): void {
   ) {
     if (verdict === 'requeue') retry(queue, item);
     else if (verdict === 'reject') kill(queue, item, 'rejected');
-    else if (verdict === 'ack') {
+    else if (verdict === 'ignore') deferred(queue, item, item.deadline);
+    else {
       finish(queue, item);
       queue.effects.push({ kind: 'acked', message: item.message, subscription: item.subscription });
     }

@@ -91,6 +91,12 @@ export function delayUntil(queue: Queue, item: Item, due: Instant): void {
   item.status = 'delayed';
   insert(queue.timers, item, due, item.position);
   advance(queue, item);
+  deferred(queue, item, due);
+}
+
+/** Reports that no consumer will work on the item before `due`. */
+export function deferred({ effects, now }: Queue, { message, subscription }: Item, due: Instant): void {
+  effects.push({ kind: 'deferred', f: message.f, subscription, delay: due - now });
 }
 
 export function makeReady(queue: Queue, item: Item, where: 'in-place' | keyof typeof RANKS): void {

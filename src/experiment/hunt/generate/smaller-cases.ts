@@ -31,11 +31,14 @@ export function inSizeOf(
   choose: Choose,
   ...of: readonly [Scenario, Models, Hunting, ProbeResults]
 ): Scenario {
-  const number = Number(/\d{1,9}$/.exec(seed)?.[0] ?? 1);
-  const size = SHARES.findIndex((share) => (number * GOLDEN_RATIO) % 1 < share);
+  const size = SHARES.findIndex((share) => positionOf(seed) < share);
   const alike = sizesOf(...of)[size];
   return alike === undefined ? of[0] : oneOf(choose, alike);
 }
+
+/** A number from 0 to 1, which consecutive seeds cover evenly. */
+export const positionOf = (seed: string): number =>
+  (Number(/\d{1,9}$/.exec(seed)?.[0] ?? 1) * GOLDEN_RATIO) % 1;
 
 export const isLarge = ({ operations }: ProbeResults): boolean => operations > SIZES[1]!;
 

@@ -54,8 +54,10 @@ import {
   type Trial,
   trialOf,
 } from '../trials.js';
+import { comingLoadIn } from './deferred-work.js';
 import { type Findings, firmReasonsOf, missedIn, type Probe, withFacts } from './findings.js';
 import { endsTooEarly, overdueIn, untilDrained } from './waiting-work.js';
+import { wanderingIn } from './wandering-queues.js';
 
 /** A reason to go on until `end`. A sign of trouble may use the work that is left, and a precaution only a share of it. */
 interface Need {
@@ -63,12 +65,14 @@ interface Need {
   readonly isPrecaution?: true;
   /** What the result names if the run cannot go that far. */
   readonly subject?: NonNullable<FollowUp['notReached']>[number] | undefined;
+  /** Why there is no pass in that case. */
+  readonly reason?: Reason;
 }
 
 export const laterPeriods: Probe = {
   applies: (measured) =>
     measured.scenario.timing!.isContinued &&
-    (isGrowing(measured) || hasLastingLoad(measured.scenario)) &&
+    (isGrowing(measured) || hasLastingLoad(measured.scenario) || comingLoadIn(measured).length > 0) &&
     (!isComplete(measured) ||
       endsTooEarly(measured) ||
       needsAfter(measured, measured, pendingIn(measured), Infinity).length > 0),
@@ -162,7 +166,11 @@ function needsAfter(measured: Trial, last: Trial, pending: readonly Reason[], re
   const factor =
     duration < GROWTH * scenario.duration ? Math.ceil((GROWTH * scenario.duration) / duration) : GROWTH;
   const longer = aligned(duration * Math.max(2, Math.min(factor, Math.floor(reach / duration))));
-  if (!hasLastingLoad(scenario)) return last === measured ? [{ end: longer }] : [];
+  const deferred = [...new Set([measured, last])]
+    .flatMap((trial) => untilReturned(trial, length))
+    .flatMap((need) => (need.end > duration ? { ...need, end: aligned(need.end) } : []));
+  if (!hasLastingLoad(scenario))
+    return [...(last === measured && isGrowing(last) ? [{ end: longer }] : []), ...deferred];
   const next = aligned(duration + length);
   const filledAt = roundUp(Math.ceil(Math.min(...driftsOf(last).map(({ reachedAt }) => reachedAt))));
   // One short run may dip below saturation by chance, so the mean of the measured runs counts too.
@@ -180,7 +188,13 @@ function needsAfter(measured: Trial, last: Trial, pending: readonly Reason[], re
       : []),
     // Some processes state the duration that they need, and the others the time of their effect.
     ...pending.map((each) => ('needs_s' in each ? Math.max(dueAt(each)!, next) : around(dueAt(each)!))),
-  ].map((end) => ({ end }));
+  ].map((end): Need => ({ end }));
+  if (!drifts && !hasBacklog(last))
+    unsettled.push(
+      ...wanderingIn(last).map(
+        ({ reason }): Need => (reason ? { end: longer, reason } : { end: longer, isPrecaution: true }),
+      ),
+    );
   if (scenario.expect.length === 0) return unsettled;
   // Rare slow work causes episodes, which runs that are short against it never see.
   const long = GROWTH * slowestWorkOf(scenario);
@@ -205,11 +219,24 @@ function needsAfter(measured: Trial, last: Trial, pending: readonly Reason[], re
   ];
   return [
     ...unsettled,
+    ...deferred,
     // Work that the file describes is more than a timer, whose expiry may do nothing.
     ...schedulesAfter(duration, scenario).map(({ period }) => ({ end: around(period) })),
     ...precautions.map((each): Need => ({ ...each, isPrecaution: true })),
   ];
 }
+
+/** The period in which deferred work begins to come back, and a run that is long enough after it to show a drift. */
+const untilReturned = (trial: Trial, length: Duration): Need[] =>
+  comingLoadIn(trial).flatMap(({ group, since, delay, isThreat }) => {
+    const at = Math.max(since + delay, trial.scenario.duration);
+    const [first, end] = [at + length, at + Math.max(length, Math.ceil(LEAD * at))];
+    const subject = { kind: 'timer', name: `the deferred work of ${group}`, at_s: at / SECOND } as const;
+    if (!isThreat) return { end: first, isPrecaution: true, subject };
+    const needs_s = roundUp(end) / SECOND;
+    const reason = { kind: 'deferred work', group, delay_s: delay / SECOND, needs_s } as const;
+    return [{ end: first, reason }, { end }];
+  });
 
 /** Whether a queue keeps growing, even one that the expectations leave aside. */
 const hasBacklog = ({ evaluator: { steadiness } }: Trial): boolean =>
@@ -252,7 +279,9 @@ function* concluded(
   inquiry: Inquiry,
 ): Procedure<Findings> {
   const { scenario } = found.measured;
-  const unsettled = unsettledIn(last, pending);
+  const open = needs.flatMap(({ reason }) => reason ?? []);
+  const farthest = greatest(open, (reason) => dueAt(reason) ?? 0);
+  const unsettled = [...unsettledIn(last, pending), ...(farthest ? [farthest] : [])];
   const limits = driftsIn(last)
     .filter(isFar)
     .map(({ group, name, reachedAt }) => ({

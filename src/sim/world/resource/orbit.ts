@@ -71,6 +71,7 @@ export class Orbit {
     if (!(after >= 0))
       throw new Error(`the retry delay of a job at ${this.node.name} is ${after} ns; it must be at least 0`);
     const at = Math.min(kernel.now + Math.round(after), plan.until);
+    if (at < plan.until) this.port.recorder.deferred.add(this.node.group.name, job.class, after);
     job.event = kernel.schedule(at, event, id, incarnation, job);
   }
 }

@@ -6,7 +6,6 @@ import { runOne } from '../../../../src/experiment/run-one.js';
 import { parseScenario } from '../../../../src/host/builtin.js';
 import { type AnyModel, type Context, delay } from '../../../../src/model/index.js';
 import { decided } from '../../../support/decided.js';
-import { expectRightOrKnown } from '../../../support/known.mjs';
 
 type State = { waiting: number; isBusy: boolean };
 // biome-ignore lint/suspicious/noExplicitAny: a model written as in JavaScript
@@ -103,9 +102,18 @@ describe('a resource that completes 10 jobs a second', () => {
     expect(resultOf('constant(15/s)', 'faults: [{ at: 50s, for: 8s, crash: spare }]').verdict).toBe('fail');
   });
 
-  test.each(['constant(9.9/s)', 'poisson(8/s)'])('passes under %s', (arrivals) => {
+  test.each(['constant(9.9/s)', 'poisson(8/s)', 'poisson(9.7/s)'])('passes under %s', (arrivals) => {
     expect(resultOf(arrivals, '', 5)).toMatchObject({ verdict: 'pass', reasons: [] });
   });
+
+  test.each([1, 2, 3])(
+    'is inconclusive under poisson(10/s) with seed %d, because its queue wanders',
+    (seed) => {
+      expect(resultOf('poisson(10/s)', `effort: 0.01\nseed: ${100 * seed}`).reasons).toMatchObject([
+        { kind: 'wandering queue', group: 'lp', resource: 'spool' },
+      ]);
+    },
+  );
 
   test('passes a peak that is still draining at the end', () => {
     expect(resultOf('profile(0s: 30/s, 10s: 30/s, 11s: 8/s)').verdict).toBe('pass');
@@ -128,7 +136,7 @@ describe('a resource that completes 10 jobs a second', () => {
   describe.each([
     ['a late peak', '0s: 5/s, 20s: 5/s, 21s: 12/s, 47s: 12/s, 48s'],
     ['an early peak', '0s: 5/s, 15s: 5/s, 16s: 40/s, 20s: 40/s, 21s'],
-  ])('after %s', (name, peak) => {
+  ])('after %s', (_, peak) => {
     const verdictAt = (rate: string) => resultOf(`profile(${peak}: ${rate})`).verdict;
 
     test('passes if the backlog drains, and fails under a slight overload', () => {
@@ -136,7 +144,7 @@ describe('a resource that completes 10 jobs a second', () => {
     });
 
     test('does not pass at exactly its capacity', () => {
-      expectRightOrKnown(`backlog/${name}`, verdictAt('10/s') === 'pass' ? 'pass' : undefined);
+      expect(resultOf(`profile(${peak}: 10/s)`, 'effort: 0.1').verdict).toBe('inconclusive');
     });
   });
 
