@@ -336,6 +336,7 @@ export class Run {
           ...evennessOf(meter, scenario),
         }));
     meters.push(...pods.flatMap((each) => each.resource ?? []));
+    const implied = this.oneWindow ? [] : world.episodes.read(period);
     const record: RunRecord = {
       seed: this.options.seed,
       engine: this.engine,
@@ -369,6 +370,7 @@ export class Run {
       }),
       ...(pods.length > 0 && { pods: pods.map(({ use }) => use) }),
       ...(pauses.length > 0 && { pauses }),
+      ...(implied.length > 0 && { implied }),
       ...(deployments.length > 0 && { deployments }),
       ...(deferred.length > 0 && { deferred }),
       ...(misfits.length > 0 && { misfits }),
