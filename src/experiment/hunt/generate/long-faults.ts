@@ -10,7 +10,7 @@ import type { Duration } from '../../../kernel/time.js';
 import { crash } from '../../../sim/faults/crash.js';
 import type { Target } from '../../../sim/faults/generate/cluster.js';
 import { groupOf } from '../../../sim/faults/generate/nodes.js';
-import { overBy, rounded } from '../../../sim/faults/generate/times.js';
+import { overBy, rounded, toStep } from '../../../sim/faults/generate/times.js';
 import {
   type AnyFault,
   type Fault,
@@ -28,7 +28,7 @@ const STALL_WINDOW = 1.2;
 
 /** Returns no fault if the hunt or the models allow none, or if it would not end in time. */
 export function generateLongFault(choose: Choose, cluster: HuntedCluster, timer: Duration): readonly Fault[] {
-  const at = rounded(timer * spread(choose, 0.1, 0.4));
+  const at = toStep(timer * spread(choose, 0.1, 0.4));
   const lasting = rounded(timer * spread(choose, 1.15, 1.5));
   const ways = cluster.groups.flatMap((group) => waysAt(choose, cluster, group, at, lasting));
   const possible = ways.filter(([weight]) => weight > 0);

@@ -105,7 +105,7 @@ function longTimersOf(
 
 /** The events of a run of this length with few operations. Sessions cause events even without operations. */
 function costOf(
-  length: Duration,
+  length: number,
   { duration, clients }: Scenario,
   { events, operations, idleShare }: ProbeResults,
 ) {
@@ -115,7 +115,7 @@ function costOf(
 }
 
 /** The clients keep their shares of the run. The file's repeated faults are left out, because they would fill it. */
-function stretched(scenario: Scenario, duration: Duration, { operations }: ProbeResults): Scenario {
+function stretched(scenario: Scenario, duration: number, { operations }: ProbeResults): Scenario {
   const { clients, faults, expect } = scenario;
   const scaled = (at: number) => Math.round(at * (duration / scenario.duration));
   const each = Math.max(1, Math.min(operations, OPERATIONS_MAX) / clients.length);
