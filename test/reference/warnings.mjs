@@ -19,6 +19,8 @@ const ACTIONS = {
   'wandering queue': CAPACITY,
   'deferred work': LONGER,
   'too short': LONGER,
+  'rare episode': LONGER,
+  'near collapse': 'Lower the load, or limit the retries.',
   leak: LONGER,
   'crash loop': LONGER,
   resizing: LONGER,

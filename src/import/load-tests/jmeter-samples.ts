@@ -4,11 +4,12 @@ import { greatest, put, sumOf } from '../../kernel/collect.js';
 import { listed } from '../../kernel/text.js';
 import { MILLISECOND } from '../../kernel/time.js';
 import type { Found, Measurement } from '../found.js';
+import { JMETER_SAMPLES_MAX, LimitError } from '../limits.js';
 import { SizeCounts } from '../sizes.js';
 import { type Users, withUsers } from './closed-loop.js';
-import { numberOf, type Row } from './csv.js';
+import type { Row } from './csv.js';
 import { arrivalsOf, Latencies } from './latencies.js';
-import { hasFailed, secondsOf } from './requests-csv.js';
+import { hasFailed } from './requests-csv.js';
 
 /** Times are in ms. An unknown number is NaN. */
 interface Sample {
@@ -27,17 +28,25 @@ type Thread = readonly Sample[];
 
 const endOf = ({ start, elapsed }: Sample): number => start + elapsed;
 
+/** JMeter writes only whole numbers, so a spreadsheet's `1.200` and `1,200` both mean 1200. */
+function wholeIn(row: Row, title: string): number {
+  const text = row.text(title) ?? '';
+  return /^[1-9]\d{0,2}([.,]\d{3})+$/.test(text) ? Number(text.replace(/\D/g, '')) : row.number(title);
+}
+
 /** Whether a Transaction Controller wrote the row. Its message may be empty or not saved, but it never has data. */
 export const isTotal = (row: Row): boolean =>
-  row('responsemessage')
-    ? row('responsemessage')!.startsWith('Number of samples in transaction')
-    : row('url') === 'null' && row('datatype') === '';
+  row.text('responsemessage')
+    ? row.text('responsemessage')!.startsWith('Number of samples in transaction')
+    : row.text('url') === 'null' && row.text('datatype') === '';
 
 export class Samples {
   /** The samples of each thread, in the order of the file. */
   private readonly threads = new Map<string, Sample[]>();
   private readonly labels = new Map<string, string>();
   private allThreads = 0;
+  /** All rows, and those that could be read. */
+  private rows = 0;
   private count = 0;
   private subResults = 0;
 
@@ -47,25 +56,33 @@ export class Samples {
   ) {}
 
   add(row: Row, isInRequest = false): void {
-    const label = row('label') ?? '';
+    if (++this.rows > JMETER_SAMPLES_MAX)
+      throw new LimitError(
+        `the file has more than ${formatCount(JMETER_SAMPLES_MAX)} samples; import a shorter period`,
+      );
+    const label = row.text('label') ?? '';
+    const success = row.text('success');
+    if (!/\d/.test(row.text('timestamp') ?? '0')) throw new Error('the row has no timeStamp');
+    if (success !== undefined && !/^(true|false|1|0)$/i.test(success))
+      throw new Error(`success is "${success}", and not true or false`);
     const sample: Sample = {
       label: this.labels.get(label) ?? put(this.labels, label, label),
-      start: Math.round(1000 * secondsOf(row('timestamp') ?? '', undefined)),
-      elapsed: numberOf(row('elapsed')),
-      idle: numberOf(row('idletime')) || 0,
+      start: Math.round(1000 * row.seconds('timestamp')),
+      elapsed: wholeIn(row, 'elapsed'),
+      idle: wholeIn(row, 'idletime') || 0,
       isTotal: isTotal(row),
-      isFailed: hasFailed(row('success') ?? row('responsecode') ?? 'ok'),
-      sent: numberOf(row('sentbytes')),
-      received: numberOf(row('bytes')),
+      isFailed: hasFailed(success ?? row.text('responsecode') ?? 'ok'),
+      sent: wholeIn(row, 'sentbytes'),
+      received: wholeIn(row, 'bytes'),
     };
     if (!(sample.elapsed >= 0 && sample.elapsed < Infinity))
       throw new Error('the elapsed time is negative or not a number');
-    if (numberOf(row('samplecount')) > 1) throw new Error('the row is the sum of several samples');
-    const name = row('threadname') ? `${row('hostname')} ${row('threadname')}` : '';
-    this.allThreads = Math.max(this.allThreads, numberOf(row('allthreads')) || 0);
+    if (row.number('samplecount') > 1) throw new Error('the row is the sum of several samples');
+    const name = row.text('threadname') ? `${row.text('hostname')} ${row.text('threadname')}` : '';
+    this.allThreads = Math.max(this.allThreads, wholeIn(row, 'allthreads') || 0);
     this.count++;
     if (isInRequest || isSubResult(sample, this.threads.get(name)?.at(-1))) this.subResults++;
-    else if (!row('responsemessage')?.includes('in transaction : 0,'))
+    else if (!row.text('responsemessage')?.includes('in transaction : 0,'))
       (this.threads.get(name) ?? put(this.threads, name, [])).push(sample);
   }
 
@@ -88,16 +105,17 @@ export class Samples {
   }
 
   private account(requests: readonly Sample[]): void {
-    const { file, found, count, subResults } = this;
+    const { file, found, rows, count, subResults } = this;
     const totals = count - subResults - requests.length;
     const left = [
       ...(totals > 0 ? [formatCount(totals, 'transaction total')] : []),
       ...(subResults > 0 ? [`${formatCount(subResults, 'sub-result')} of other samples`] : []),
+      ...(rows > count ? [`${formatCount(rows - count)} unreadable`] : []),
     ];
     const labels = new Set(requests.map(({ label }) => label)).size;
     found.account.push(
       [
-        `${file}: used ${formatCount(requests.length)} of ${formatCount(count, 'sample')}.`,
+        `${file}: used ${formatCount(requests.length)} of ${formatCount(rows, 'sample')}.`,
         ...(left.length > 0 ? [`Left out: ${listed(left)}.`] : []),
         ...(labels > 1 ? [`The ${formatCount(labels)} labels are added up.`] : []),
       ].join(' '),

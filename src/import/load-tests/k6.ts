@@ -2,10 +2,14 @@
 import { formatCount, formatDuration } from '../../analysis/format.js';
 import { listed } from '../../kernel/text.js';
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
+import type { DecimalMark } from '../../language/table/numbers.js';
+import { calendarUnitOf, secondsOf } from '../../language/table/times.js';
 import type { Format, Found, Measurement, RatePoint } from '../found.js';
 import { sizeText } from '../sizes.js';
-import { csvReader, numberOf, titlesOf } from './csv.js';
-import { arrivalsOf, Latencies, sampleBetween, unsteady } from './latencies.js';
+import { csvReader, hasTitle, layoutIn } from './csv.js';
+import { jsonNumber } from './json-number.js';
+import { arrivalsOf, Latencies, unsteady } from './latencies.js';
+import { sampleOf } from './summary-sample.js';
 
 type Values = Readonly<Record<string, number | undefined>>;
 type Tags = Readonly<Record<string, string | undefined>>;
@@ -43,41 +47,74 @@ const sizesOf = (totalOf: (metric: string) => number | undefined, requests: numb
   responseSize: sizeText(Number(totalOf('data_received')) / requests),
 });
 
-/** `--summary-export` has the values in each metric, and `handleSummary` has them under `values`. */
+/** Leaves out the thresholds of a metric, and the values that are null. */
+function numbersIn(values: object, metric: string): Values {
+  const stated = Object.entries(values).filter(
+    ([, value]) => typeof value === 'number' || typeof value === 'string',
+  );
+  return Object.fromEntries(stated.map(([key, value]) => [key, jsonNumber(value, `${key} of ${metric}`)]));
+}
+
+interface Summary {
+  readonly metrics?: Readonly<Record<string, { readonly values?: Values } | undefined>>;
+  readonly config?: { readonly duration?: number };
+  readonly results?: { readonly metrics?: readonly { readonly name: string; readonly values?: Values }[] };
+}
+
+/**
+ * `--summary-export` has the values in each metric, and `handleSummary` has them under `values`. The machine-readable summary
+ * has a list of metrics, and the duration in seconds in place of the rates.
+ */
+function metricsOf(item: unknown): Readonly<Record<string, Values | undefined>> {
+  const { metrics = {}, results, config } = Object(item) as Summary;
+  if (!Array.isArray(results?.metrics))
+    return Object.fromEntries(
+      Object.entries(Object(metrics) as typeof metrics).map(([name, each]) => [
+        name,
+        each?.values ?? (each as Values),
+      ]),
+    );
+  return Object.fromEntries(
+    results.metrics.map((each) => {
+      const { count, matches } = each?.values ?? {};
+      const rate = each?.name === 'http_reqs' ? count / Number(config?.duration) : undefined;
+      return [each?.name, { ...each?.values, rate, passes: matches }];
+    }),
+  );
+}
+
 export const k6Summary: Format<unknown> = {
   name: 'k6 summary',
   matches: (first) =>
     ['http_req_duration', 'iteration_duration', 'data_sent'].some(
-      (name) => (first as { metrics?: Values } | null)?.metrics?.[name] !== undefined,
+      (name) => metricsOf(first)[name] !== undefined,
     ),
   start: (file, found) => ({
     add(item) {
-      const { metrics } = item as { metrics: Record<string, { values?: Values } | undefined> };
-      const of = (name: string) => (metrics[name]?.values ?? metrics[name] ?? {}) as Values;
+      const metrics = metricsOf(item);
+      const of = (name: string): Values => numbersIn(metrics[name] ?? {}, name);
       checkProtocols(Object.keys(metrics), file, found);
       const duration = of('http_req_duration');
       const { count: requests = 0, rate = 0 } = of('http_reqs');
       const known = new Map<number, number>();
       for (const [key, value] of Object.entries(duration)) {
-        const percent = Number(key === 'med' ? 50 : /^p\(([\d.]+)\)$/.exec(key)?.[1]);
+        const percent = Number(key === 'med' ? 50 : /^p\(?([\d.]+)\)?$/.exec(key)?.[1]);
         if (percent > 0 && percent < 100) known.set(Number(`${percent}e-2`), value! * MILLISECOND);
       }
       const quantiles = [...known]
         .map(([quantile, value]) => ({ quantile, value }))
         .sort((a, b) => a.quantile - b.quantile);
-      if (!(requests > 0 && rate > 0)) throw new Error('the summary holds no count and rate of http_reqs');
+      if (!(requests > 0 && rate > 0 && rate < Infinity))
+        throw new Error('the summary holds no count and rate of http_reqs');
       if (known.size === 0) throw new Error('the summary holds no percentiles');
       // The metric counts whether a request failed, so its "passes" are the failures.
       const failed = of('http_req_failed').passes;
       const { count = 0 } = of('iterations');
-      const { min, max = 0, avg } = duration;
-      const sample = sampleBetween(
-        min && min * MILLISECOND,
-        quantiles,
-        duration.max && max * MILLISECOND,
-        requests,
+      const [min, mean, slowest] = [duration.min, duration.avg, duration.max].map(
+        (ms) => ms && ms * MILLISECOND,
       );
-      const mean = avg === undefined ? undefined : avg * MILLISECOND;
+      const sample = sampleOf({ requests, quantiles, mean, min, max: slowest });
+      const { max = 0 } = duration;
       add(
         found,
         {
@@ -136,23 +173,31 @@ export const k6Points: Format<unknown> = {
           metric: string;
           data: { time: string; value: number; tags: Tags | null };
         };
-        if (type === 'Point') points.add(metric, data.value, () => [secondsOf(data.time), data.tags ?? {}]);
+        if (type === 'Point')
+          points.add(metric, jsonNumber(data.value, 'the value'), () => [
+            timeOf(data.time, '.'),
+            data.tags ?? {},
+          ]);
       },
       end: () => points.end(),
     };
   },
 };
 
+const isHeader = (titles: readonly string[]): boolean =>
+  ['metric_name', 'timestamp', 'metric_value'].every((title) => hasTitle(titles, title));
+
 export const k6Csv: Format<string> = {
   name: 'k6 CSV',
-  matches: (head) => head.startsWith('metric_name,timestamp,metric_value'),
+  matches: (head) => layoutIn(head, isHeader).titles !== undefined,
   start(file, found, head) {
     const points = new Points(file, 'k6 CSV', found);
-    return csvReader(titlesOf(head), {
+    const layout = layoutIn(head, isHeader);
+    return csvReader(layout, {
       add: (row) =>
-        points.add(row('metric_name')!, numberOf(row('metric_value')), () => [
-          secondsOf(row('timestamp')!),
-          { expected_response: row('expected_response'), error_code: row('error_code') },
+        points.add(row.text('metric_name')!, row.number('metric_value'), () => [
+          timeOf(row.text('timestamp')!, layout.mark),
+          { expected_response: row.text('expected_response'), error_code: row.text('error_code') },
         ]),
       end: () => points.end(),
     });
@@ -160,13 +205,9 @@ export const k6Csv: Format<string> = {
 };
 
 /** Reads RFC 3339, or Unix time in seconds, milliseconds, microseconds or nanoseconds. */
-function secondsOf(text: string): number {
-  const fraction = /\.\d+/.exec(text)?.[0] ?? '';
-  let seconds = text.includes('T')
-    ? Date.parse(text.replace(fraction, '')) / 1000 + Number(fraction)
-    : Number(text);
-  if (!Number.isFinite(seconds)) throw new Error('the time cannot be read');
-  while (seconds > 1e11) seconds /= 1000;
+function timeOf(text: string, mark: DecimalMark): number {
+  const seconds = secondsOf(text, mark, (time) => calendarUnitOf(time) ?? SECOND);
+  if (Number.isNaN(seconds)) throw new Error('the time cannot be read');
   return seconds;
 }
 
@@ -201,7 +242,7 @@ class Points {
       this.ends.push(end);
       this.starts.push(end - value / 1000);
       // Before version 0.31, a failed request has only an error code.
-      if (tags.expected_response ? tags.expected_response === 'false' : tags.error_code) this.failed++;
+      if (tags.expected_response ? /^false$/i.test(tags.expected_response) : tags.error_code) this.failed++;
       if (tags.error_code === TIMEOUT_CODE) this.timeouts++;
     } else if (metric === 'iteration_duration') {
       iterations.count++;

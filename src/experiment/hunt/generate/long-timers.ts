@@ -126,7 +126,8 @@ function stretched(scenario: Scenario, duration: number, { operations }: ProbeRe
     expect: expect.filter(({ kind }) => kind !== 'progress' && kind !== 'recovers'),
     clients: clients.map((client) => {
       if (client.script || client.schedule || client.arrivals.kind === 'trace') return client;
-      const [from, until] = [scaled(client.from), Math.min(duration, scaled(client.until))];
+      const from = scaled(client.from);
+      const until = Math.min(duration, scaled(client.until));
       return { ...client, from, until, arrivals: arrivalsOf(client, (until - from) / each) };
     }),
   };

@@ -230,7 +230,8 @@ function needsAfter(measured: Trial, last: Trial, pending: readonly Reason[], re
 const untilReturned = (trial: Trial, length: Duration): Need[] =>
   comingLoadIn(trial).flatMap(({ group, since, delay, isThreat }) => {
     const at = Math.max(since + delay, trial.scenario.duration);
-    const [first, end] = [at + length, at + Math.max(length, Math.ceil(LEAD * at))];
+    const first = at + length;
+    const end = Math.max(first, at + Math.ceil(LEAD * at));
     const subject = { kind: 'timer', name: `the deferred work of ${group}`, at_s: at / SECOND } as const;
     if (!isThreat) return { end: first, isPrecaution: true, subject };
     const needs_s = roundUp(end) / SECOND;
