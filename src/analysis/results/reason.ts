@@ -58,6 +58,25 @@ export const reason = z
       }).exactOptional(),
     }),
     worded(
+      'wandering queue',
+      'A queue neither grows nor drains when the continuation has spent its budget of events.',
+      {
+        group: text('The node group.'),
+        resource: text('The resource.'),
+        level: number('The mean length of the queue, on all nodes together.'),
+        at_s: number('The end of the continuation.'),
+      },
+    ),
+    worded(
+      'deferred work',
+      'The runs end before work that a timer has put off comes back, and it could break a bound.',
+      {
+        group: text('The node group that will get the work.'),
+        delay_s: number('The time for which it is put off.'),
+        needs_s: number('The duration that each run would need.'),
+      },
+    ),
+    worded(
       'rare episode',
       'An episode that is expected within 30 days could not be forced, or followed to its end.',
       {
