@@ -30,8 +30,9 @@ export function observe(
   episode.attempted(server.fails <= before);
   if (server.fails < before && before < maxFails) episode.peaked(maxFails - before);
   if (server.fails === before || server.fails < maxFails) return;
-  if (server.fails === maxFails) episode.peaked(0);
-  if (isNginx(like) || eject(state, server, ctx)) episode.occurred();
+  if (!isNginx(like) && !eject(state, server, ctx)) return;
+  if (before + 1 === maxFails) episode.peaked(0);
+  episode.occurred();
 }
 
 /** Lets the last requests of a server have failed. */

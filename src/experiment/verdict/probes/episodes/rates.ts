@@ -6,6 +6,7 @@ import { merged } from '../../../../analysis/record/track.js';
 import type { Reason } from '../../../../analysis/results/reason.js';
 import { roundUp } from '../../../../analysis/stats/round-up.js';
 import { type Estimate, tripRate } from '../../../../analysis/stats/trip-rate.js';
+import type { Threshold } from '../../../../kernel/threshold.js';
 import { type Duration, SECOND } from '../../../../kernel/time.js';
 import type { Scenario } from '../../../../scenario/scenario.js';
 import { EPISODES } from '../../constants.js';
@@ -42,10 +43,17 @@ export function episodesIn(calm: Trial): Rated[] {
     const { group, name, threshold } = own[0]!;
     const counts = merged(EPISODE_COUNTS, own);
     const value = counts.expected / time;
-    const units = Math.max(1, ...own.map((each) => each.units));
-    const rate = threshold ? tripRate(threshold, counts, units, time) : { value, low: value, high: value };
+    const rate = threshold ? tripsIn(own, threshold, calm) : { value, low: value, high: value };
     return { group, name, rate, lasts: threshold?.lasts ?? 0, seen: counts.seen / runs.length };
   }).sort((a, b) => b.rate.value - a.rate.value);
+}
+
+/** An episode causes failures of its own, as at the nodes that remain. So only the runs without it count, if most are. */
+function tripsIn(all: readonly ImpliedEpisode[], threshold: Threshold, calm: Trial): Estimate {
+  const quiet = all.filter(({ seen }) => seen === 0);
+  const counted = 2 * quiet.length > all.length ? quiet : all;
+  const units = Math.max(1, ...all.map((each) => each.units));
+  return tripRate(threshold, merged(EPISODE_COUNTS, counted), units, counted.length * lengthOf(calm));
 }
 
 /** Those that may come within the life of a system, but that its runs do not sample. */
