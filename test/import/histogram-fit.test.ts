@@ -12,7 +12,7 @@ const NEARLY_ALL = 1 - 1e-9;
 
 function fitOf(file: string): Law {
   const text = imported(file).stepsOf('service')[0].replace('wait ', '');
-  const read = parseDistribution(text, { of: 'duration', readFile: NOTHING_OUTSIDE.readFile });
+  const read = parseDistribution(text, { ...NOTHING_OUTSIDE, of: 'duration' });
   if (!read.ok) throw new Error(text);
   return lawOf(read.value);
 }

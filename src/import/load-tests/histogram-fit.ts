@@ -46,6 +46,7 @@ function fits(values: readonly Duration[], median: Duration): boolean {
 }
 
 function textOf({ low, high }: Bin): string {
-  const [from, to] = [timeText(low), timeText(high)];
+  const from = timeText(low);
+  const to = timeText(high);
   return from === to ? from : `uniform(${from}, ${to})`;
 }

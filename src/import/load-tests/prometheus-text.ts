@@ -94,7 +94,8 @@ interface Bucket {
 }
 
 function bucketOf(le: string | undefined, value: string | undefined): Bucket {
-  const [bound, count] = [Number(le?.replace(/inf\w*/i, 'Infinity')), Number(value)];
+  const bound = Number(le?.replace(/inf\w*/i, 'Infinity'));
+  const count = Number(value);
   if (!(count >= 0)) throw new Error('the value is negative or not a number');
   if (Number.isNaN(bound)) throw new Error('the bucket has no label le');
   return { bound, count };

@@ -47,7 +47,8 @@ export function sampleOf(summary: Summary): Duration[] {
     return [...values, last + (((max ?? last) - last) * points.length) / requests];
   };
   if (mean === undefined) return shifted(0);
-  let [least, most] = [-SHIFT_MAX, SHIFT_MAX];
+  let least = -SHIFT_MAX;
+  let most = SHIFT_MAX;
   for (let i = 0; i < BISECTIONS; i++) {
     const middle = (least + most) / 2;
     if (sumOf(shifted(middle)) < mean * points.length) least = middle;
@@ -63,7 +64,8 @@ function pointsOf({ requests, quantiles, min = 0, max, limit }: Summary): readon
   const ends = [{ quantile: 0, value: min }, ...quantiles, { quantile: 1, value: slowest }];
   const points = even.map((q): Point => {
     const above = ends.findIndex(({ quantile }) => quantile >= q);
-    const [from, to] = [ends[above - 1]!, ends[above]!];
+    const from = ends[above - 1]!;
+    const to = ends[above]!;
     const share = (interpolated(quantiles, q) - from.value) / (to.value - from.value) || 0;
     const position = Math.min(Math.max(share, POSITION_MIN), 1 - POSITION_MIN);
     const weight = (to.quantile - from.quantile) * (to.value - from.value);

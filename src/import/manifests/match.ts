@@ -25,17 +25,22 @@ const PART_LABELS = ['app.kubernetes.io/component', 'component', 'tier', 'role']
 const labelOf = ({ metadata, spec }: Workload, key: string): string | undefined =>
   spec?.template?.metadata?.labels?.[key] ?? metadata?.labels?.[key];
 
+/** Each workload is compared with all others, so its names are kept. */
+const names = new WeakMap<Workload, readonly string[]>();
+
 /** The name of the workload, and then those in its labels. */
-const namesOf = (workload: Workload): string[] => [
-  workload.metadata?.name ?? 'service',
-  ...NAME_LABELS.flatMap((key) => labelOf(workload, key) ?? []),
-];
+const namesOf = (workload: Workload): readonly string[] =>
+  names.getOrInsertComputed(workload, () => [
+    workload.metadata?.name ?? 'service',
+    ...NAME_LABELS.flatMap((key) => labelOf(workload, key) ?? []),
+  ]);
 
 const differIn = (keys: readonly string[], a: Workload, b: Workload): boolean =>
   keys.some((key) => labelOf(a, key) !== labelOf(b, key));
 
 /** Versions have the same identifying labels. They differ in a version label, or have containers of the same names. */
 function areVersions(a: Workload, b: Workload): boolean {
+  if (namesOf(a).length === 1 || namesOf(a)[1] !== namesOf(b)[1]) return false;
   const [first, second] = [a, b].map(({ spec }) =>
     spec?.template?.spec?.containers?.map(({ name }) => name).join(),
   );
@@ -43,8 +48,6 @@ function areVersions(a: Workload, b: Workload): boolean {
   return (
     a.metadata?.name !== b.metadata?.name &&
     (own ?? theirs) === (theirs ?? own) &&
-    namesOf(a).length > 1 &&
-    namesOf(a)[1] === namesOf(b)[1] &&
     !differIn(PART_LABELS, a, b) &&
     (differIn(VERSION_LABELS, a, b) || (Boolean(first) && first === second))
   );

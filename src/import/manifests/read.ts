@@ -254,7 +254,10 @@ function keep(object: unknown, file: string, found: Found, line?: number, listed
     const stated = withoutNulls({ ...(object as object), kind });
     const read = (SCHEMAS.get(kind) ?? other).safeParse(stated);
     if (read.success)
-      found.manifests.push({ object: read.data as Json, unused: unusedIn(stated, read.data) });
+      found.manifests.push({
+        object: read.data as Json,
+        unused: unusedIn(stated as Workload, read.data as Workload),
+      });
     else {
       const issue = read.error.issues[0]!;
       const expected = issue.code === 'invalid_type' ? `expected the type ${issue.expected}` : issue.message;
@@ -268,8 +271,7 @@ function keep(object: unknown, file: string, found: Found, line?: number, listed
 }
 
 /** An init container that is no sidecar only delays the start, which the manifest does not state. */
-function unusedIn(stated: unknown, read: unknown): readonly string[] {
-  const [own, used] = [stated, read] as [Workload, Workload];
+function unusedIn(own: Workload, used: Workload): readonly string[] {
   const keys = unusedKeys(own.spec, used.spec, HARMLESS_IN_KUBERNETES);
   const hasInit = used.spec?.template?.spec?.initContainers?.some((each) => !isSidecar(each));
   return hasInit ? [...keys, 'initContainers'] : keys;

@@ -14,8 +14,10 @@ export function yamlReader(
   let lines = 0;
   let firstLine = 1;
   const end = (): void => {
-    const [source, line] = [text, firstLine];
-    [text, firstLine] = ['', lines + 1];
+    const source = text;
+    const line = firstLine;
+    text = '';
+    firstLine = lines + 1;
     const document = parseDocument(source, { merge: true, prettyErrors: false, logLevel: 'silent' });
     const fault = faultOf(source, document);
     if (fault === undefined) keep(contentOf(document), line);
