@@ -8,6 +8,7 @@ import { timeText } from '../fit.js';
 
 /** The greatest error of a percentile, as a share of its value. Below the median, it is a share of the median. */
 const ERROR_MAX = 0.03;
+const GROWTH = 0.02;
 /** Shares are written in hundredths of a percent. */
 const WHOLE = 10_000;
 
@@ -22,14 +23,24 @@ export function fitHistogram(sample: readonly Duration[]): string {
   const shareBelow = (count: number): number => Math.round((WHOLE * count) / sample.length);
   const bins: string[] = [];
   for (let to = sample.length; to > 0;) {
-    let from = to - 1;
-    while (from > 0 && fits(sample.slice(from - 1, to), median)) from--;
+    const from = startOfBin(sample, to, median);
     const text = textOf(binOf(sample.slice(from, to)));
     if (to - from === sample.length) return text;
     bins.unshift(`${(shareBelow(to) - shareBelow(from)) / 100}% ${text}`);
     to = from;
   }
   return `mixture(${bins.join(', ')})`;
+}
+
+/** Widens a bin downwards from the index `to` for as long as it fits. It grows by a share of its width, to save time. */
+function startOfBin(sample: readonly Duration[], to: number, median: Duration): number {
+  let from = to - 1;
+  while (from > 0) {
+    const next = Math.max(0, from - Math.ceil(GROWTH * (to - from)));
+    if (!fits(sample.slice(next, to), median)) break;
+    from = next;
+  }
+  return from;
 }
 
 /** The widest uniform distribution that has the mean of the values, and stays within their range. */

@@ -8,7 +8,8 @@ import type { Duration } from '../../kernel/time.js';
 import type { Measurement, Quantile, RatePoint } from '../found.js';
 
 const QUANTILES = [0.1, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99, 0.999];
-const SAMPLE_MAX = 2000;
+/** The p99.9 of a sample of this size has five values above it. */
+const SAMPLE_MAX = 5000;
 
 /** The standard quantiles that can be estimated from this number of requests. */
 export const quantilesFor = (requests: number): number[] =>
