@@ -1,7 +1,8 @@
 /** Converts the metrics of a HorizontalPodAutoscaler to those that the simulation has, which are of the service's CPU. */
 import type { Json } from '../../kernel/json.js';
-import { printCpu, readCpu } from '../../language/pod-quantity.js';
+import { printCpu } from '../../language/pod-quantity.js';
 import type { Container, Metric } from './read.js';
+import { cpuRequestOf } from './resources.js';
 
 /** Returns `undefined` if the metric is left out. `main` is the container whose work is simulated. */
 export function cpuMetricOf({ resource, containerResource }: Metric, main: Container): Json | undefined {
@@ -12,9 +13,9 @@ export function cpuMetricOf({ resource, containerResource }: Metric, main: Conta
   if (containerResource?.container !== main.name) return undefined;
   if (target.type !== 'Utilization') return withTarget(target);
   // The group has the request of the whole pod, so a share of one container's request becomes an amount.
-  const request = readCpu(String(main.resources?.requests?.cpu ?? main.resources?.limits?.cpu));
-  if (!request.ok || target.averageUtilization === undefined) return undefined;
-  const cores = Math.max(0.001, (request.value * target.averageUtilization) / 100);
+  const request = cpuRequestOf(main);
+  if (!request || target.averageUtilization === undefined) return undefined;
+  const cores = Math.max(0.001, (request * target.averageUtilization) / 100);
   return withTarget({ type: 'AverageValue', averageValue: printCpu(cores) });
 }
 

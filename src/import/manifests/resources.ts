@@ -41,6 +41,10 @@ export function resourcesOf(workload: Workload): {
   };
 }
 
+/** The request of one container in cores, if it has one. */
+export const cpuRequestOf = (container: Container): number | undefined =>
+  amountOf(container, 'requests', 'cpu', []) ?? amountOf(container, 'limits', 'cpu', []);
+
 type Kind = keyof typeof KINDS;
 
 function amountOf(
