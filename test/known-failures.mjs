@@ -21,10 +21,6 @@ export const KNOWN_FAILURES = [
   },
   { id: 'agreement/70', right: 'every estimate within 10 % of the runs', today: 'part3 throughput' },
 
-  // The queue is a random walk, and the model states no demand for the arithmetic.
-  { id: 'backlog/a late peak', right: 'no PASS at exactly the capacity', today: 'pass' },
-  { id: 'backlog/an early peak', right: 'no PASS at exactly the capacity', today: 'pass' },
-
   {
     id: 'collapse/5',
     right: 'vulnerable, because heartbeats wait behind replication',
