@@ -15,6 +15,7 @@ import {
   type Router,
   withChanges,
 } from '../../src/model/index.js';
+import { formerly } from '../kit/former.js';
 import { acceptsOwnSize, MESSAGE_SIZE_EVENTS, messageSizeParams, rejectsSize } from '../kit/message-size.js';
 import { shared } from '../kit/params.js';
 import { ALGORITHMS, algorithmOf } from '../kit/partitioners/index.js';
@@ -47,7 +48,11 @@ const definitions = {
     ),
     0,
   ),
-  threads: shared.threads(4, 'A request that is waiting for the backing store does not hold a thread'),
+  threads: formerly(
+    shared.threads(4, 'A request that is waiting for the backing store does not hold a thread'),
+    4,
+    '0.5.0',
+  ),
   service: asFact(shared.service('20us'), {
     range: ['5us', '50us'],
     source: 'An estimate, for 20,000 to 200,000 small requests a second on one thread',

@@ -14,6 +14,7 @@ import {
   ratio,
   readsStoredValues,
 } from '../../src/model/index.js';
+import { formerly } from '../kit/former.js';
 import { ASSUMED_KEYS, ASSUMED_MISS } from './refill.js';
 import { EVICTED } from './start.js';
 
@@ -27,10 +28,14 @@ export const hitRatio = orNone(
   NONE,
 );
 
-export const restart = choice(
-  ['cold', 'warm'],
-  'cold',
-  'How a node with a `hitRatio` begins when it restarts or is added. With `cold`, it is empty, and refills until it has that ratio. With `warm`, it has the ratio at once, as if it had loaded a snapshot',
+export const restart = formerly(
+  choice(
+    ['cold', 'warm'],
+    'cold',
+    'How a node with a `hitRatio` begins when it restarts or is added. With `cold`, it is empty, and refills until it has that ratio. With `warm`, it has the ratio at once, as if it had loaded a snapshot',
+  ),
+  'warm',
+  '0.6.0-dev',
 );
 
 export const hasPlainRatio = (params: { readonly hitRatio?: unknown }): boolean => params.hitRatio !== NONE;

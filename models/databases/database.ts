@@ -280,7 +280,6 @@ const withCost = withReplicationCost(
     recordsIn,
   },
   replicationCostParams(
-    '0ms',
     'It is 0 by default, because only the general engine simulates it. A verdict must still hold over its ordinary range',
   ),
 );

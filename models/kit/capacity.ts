@@ -21,6 +21,7 @@ import {
 } from '../../src/model/index.js';
 import { itemsIn, readsFromDisk } from './engine/store.js';
 import { KEY_VALUE_TIME } from './facts.js';
+import { formerly } from './former.js';
 import { SHORTER_QUEUE, shared } from './params.js';
 
 /** The connection limit of a node, and the queue in front of it. */
@@ -48,9 +49,10 @@ export const connectionParams = (
   );
 
 const definitions = {
-  service: asFact(
-    shared.serviceByOperation('100us', 'The request occupies one core for this time'),
-    KEY_VALUE_TIME,
+  service: formerly(
+    asFact(shared.serviceByOperation('100us', 'The request occupies one core for this time'), KEY_VALUE_TIME),
+    '0ms',
+    '0.5.0',
   ),
   servicePerItem: shared.servicePerItem(),
   cores: shared.cores('unlimited'),

@@ -1,5 +1,6 @@
 /** The ordinary ranges of times that several models have. */
 import type { Fact } from '../../src/model/index.js';
+import { REPLICATION } from './replication-meter.js';
 
 /** The service time of a store that runs queries at this resource. */
 export const queryTimeAt = (resource: string): Fact => ({
@@ -23,4 +24,13 @@ export const PROJECTION_TIME: Fact = {
   source: 'An estimate, from the update of one row to a transaction that updates a few tables',
   seenIn: 'projector',
   noun: 'apply time',
+};
+
+/** The processor time of one exchange with one replica. */
+export const REPLICATION_COST: Fact = {
+  range: ['10us', '200us'],
+  source:
+    'An estimate. With etcd, PostgreSQL and Valkey, it was measured as 22 % to 40 % of the processor time of a single write',
+  seenIn: REPLICATION,
+  noun: 'cost of replication',
 };

@@ -8,9 +8,14 @@ import {
   type NodeId,
   startParam,
 } from '../../src/model/index.js';
+import { formerly } from './former.js';
 
-export const start = startParam(
-  'With `warm`, the first election is held at once, and clients begin when the nodes know their leader. With `cold`, the clients meet a cluster that waits for its first election timeout',
+export const start = formerly(
+  startParam(
+    'With `warm`, the first election is held at once, and clients begin when the nodes know their leader. With `cold`, the clients meet a cluster that waits for its first election timeout',
+  ),
+  'cold',
+  '0.6.0-dev',
 );
 
 type Ctx = Pick<Context<ModelTypes>, 'self' | 'firstLeader' | 'holdClients' | 'random'> & {

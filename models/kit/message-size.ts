@@ -1,17 +1,22 @@
 /** The limit of a product on the size of the messages that it accepts. Its preset sets the documented default. */
 import { type Context, change, orNone, type Request, size, withChanges } from '../../src/model/index.js';
+import { formerly } from './former.js';
 import { rule } from './rule.js';
 
 /** @param names a sentence with the name of this setting in each product */
 export const messageSizeParams = (names: string) =>
   withChanges(
     {
-      maxMessageSize: orNone(
-        size(
-          'none',
-          `Largest \`requestSize\` that is accepted. A larger request fails, and is not retried. ${names}`,
+      maxMessageSize: formerly(
+        orNone(
+          size(
+            'none',
+            `Largest \`requestSize\` that is accepted. A larger request fails, and is not retried. ${names}`,
+          ),
+          Infinity,
         ),
-        Infinity,
+        'none',
+        '0.5.0',
       ),
     },
     { maxMessageSize: change.more('errors') },

@@ -23,6 +23,7 @@ import {
   structured,
   withChanges,
 } from '../../src/model/index.js';
+import { formerly } from './former.js';
 
 type Limit = { readonly unlimited?: boolean };
 type Range = Limit & { readonly min?: number; readonly max?: number };
@@ -121,9 +122,13 @@ export const shared = {
     ),
   replicas: sharedCount('Number of nodes that store each key', { min: 1 }),
   zoneAware: () =>
-    flag(
-      true,
-      'Whether the replicas of a key are spread over the zones that the nodes are in, like rack awareness in Kafka and Cassandra',
+    formerly(
+      flag(
+        true,
+        'Whether the replicas of a key are spread over the zones that the nodes are in, like rack awareness in Kafka and Cassandra',
+      ),
+      false,
+      '0.5.0',
     ),
   replication: sharedChoice('How writes are replicated'),
   reads: sharedChoice('How reads are served'),

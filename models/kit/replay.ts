@@ -13,6 +13,7 @@ import {
   overTime,
   type Resource,
 } from '../../src/model/index.js';
+import { formerly } from './former.js';
 
 /** @param more a sentence about what waits for a replica in this model */
 export const applyTime = <const D extends string>(byDefault: D, more?: string) =>
@@ -25,13 +26,17 @@ const ORDINARY_US = 10;
 
 /** The `applyTime` of a key-value store. */
 export const keyValueApplyTime = (more?: string) =>
-  asFact(applyTime(`${ORDINARY_US}us`, more), {
-    range: ['2us', '50us'],
-    source: 'An estimate, from a table in memory to a storage engine, for a small value',
-    // A replay that takes no time is not recorded, but each write has used a core before.
-    seenIn: 'cores',
-    noun: 'apply time',
-  });
+  formerly(
+    asFact(applyTime(`${ORDINARY_US}us`, more), {
+      range: ['2us', '50us'],
+      source: 'An estimate, from a table in memory to a storage engine, for a small value',
+      // A replay that takes no time is not recorded, but each write has used a core before.
+      seenIn: 'cores',
+      noun: 'apply time',
+    }),
+    '0ms',
+    '0.5.0',
+  );
 
 const isOrdinary = ({ constant }: Draw): boolean => constant === ORDINARY_US * MICROSECOND;
 

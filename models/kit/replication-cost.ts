@@ -21,30 +21,32 @@ import {
   type Resource,
   withChanges,
 } from '../../src/model/index.js';
+import { REPLICATION_COST } from './facts.js';
+import { formerly } from './former.js';
 import type { GroupCommit, Synced } from './group-commit.js';
 import { REPLICATION } from './replication-meter.js';
 
-/** @param more a sentence about the default of `servicePerReplica` in this model */
-export const replicationCostParams = (perReplica = '50us', more?: string) =>
+const perReplicaOf = (byDefault: string, more = '') =>
+  asFact(
+    delay(
+      byDefault,
+      `Processor time (CPU cost) of replication that the leader spends for each replica on each batch of writes. A round of heartbeats, such as one that confirms reads, costs this time at both ends${more}`,
+    ),
+    REPLICATION_COST,
+  );
+
+/** @param freeBecause a sentence that says why this model has no cost by default */
+export const replicationCostParams = (freeBecause?: string) =>
   withChanges(
     {
       servicePerSync: delay(
         '0ms',
         'Processor time that every node spends on each batch of writes. A batch is what one sync of the log covers (group commit), so it grows with the load',
       ),
-      servicePerReplica: asFact(
-        delay(
-          perReplica,
-          `Processor time (CPU cost) of replication that the leader spends for each replica on each batch of writes. A round of heartbeats, such as one that confirms reads, costs this time at both ends${more === undefined ? '' : `. ${more}`}`,
-        ),
-        {
-          range: ['10us', '200us'],
-          source:
-            'An estimate. With etcd, PostgreSQL and Valkey, it was measured as 22 % to 40 % of the processor time of a single write',
-          seenIn: REPLICATION,
-          noun: 'cost of replication',
-        },
-      ),
+      servicePerReplica:
+        freeBecause === undefined
+          ? formerly(perReplicaOf('50us'), '0ms', '0.5.0')
+          : perReplicaOf('0ms', `. ${freeBecause}`),
       replicaService: delay(
         '0ms',
         'Processor time that a replica spends on each row or item of a write. Unlike `applyTime`, it competes with reads for the cores',

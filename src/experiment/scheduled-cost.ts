@@ -47,8 +47,8 @@ const ERROR_MAX = 0.1;
 const IDLE_EVENTS = { first: 50_000, most: 2_000_000 } as const;
 /** An execution with this many events of its own is large. */
 const LARGE_EVENTS = 50_000;
-/** Less than this many jobs at a resource, or this share of an idle cost, is the noise of background work. */
-const NOISE = 0.05;
+/** Background work moves a level or a cost of the idle system by up to this share, and the level also by this many jobs. */
+const NOISE = { share: 0.05, jobs: 0.05 } as const;
 
 /** Returns the record with the bill of a whole month. A job that cannot be measured keeps its `covers`. */
 export function withMonthlyCosts(
@@ -160,8 +160,8 @@ function isAsIdle(record: RunRecord, idle: RunRecord): boolean {
   const queued = ({ timeSeries }: RunRecord) =>
     sumOf(stocksOf(timeSeries), ({ kind, levels }) => (kind === 'queue' ? levels.at(-1)! : 0));
   return (
-    [present, queued].every((level) => level(record) <= (1 + NOISE) * level(idle) + NOISE) &&
-    record.costs!.every(({ perMonth }, i) => perMonth <= (1 + NOISE) * idle.costs![i]!.perMonth)
+    [present, queued].every((level) => level(record) <= (1 + NOISE.share) * level(idle) + NOISE.jobs) &&
+    record.costs!.every(({ perMonth }, i) => perMonth <= (1 + NOISE.share) * idle.costs![i]!.perMonth)
   );
 }
 

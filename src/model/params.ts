@@ -21,6 +21,8 @@ export type ParamSpec = KindSpec & {
   readonly none?: number;
   readonly changes?: readonly Change[];
   readonly fact?: Fact;
+  /** The value that a built-in model had by default up to the release `until` of Foretell. Its replay files keep it. */
+  readonly former?: { readonly value: string | number | boolean; readonly until: string };
 };
 
 type Values = Readonly<Record<string, unknown>>;

@@ -1,13 +1,12 @@
 /** What the readers of a scenario's keys share while they read one file. */
 import type { PlacedContext } from '../sim/declared-groups.js';
 import type { Changes, Ignored } from './changes.js';
-import type { FormerDefault } from './defaults/former.js';
 
 export interface ScenarioContext extends PlacedContext, Changes {
   /** Collects the settings that are accepted without effect. */
   readonly ignored: Ignored[];
-  /** The defaults of the release that wrote a replay file. */
-  readonly former?: readonly FormerDefault[];
+  /** The release that wrote a replay file, whose defaults apply. */
+  readonly writer?: string | undefined;
   /** Set for a replay file of a release whose network behaved differently. */
   readonly hasFormerNetwork?: boolean;
   /** Whether a hunt has written the file. */

@@ -21,7 +21,7 @@ import { changesIn, type Ignored } from './changes.js';
 import type { ScenarioContext } from './context.js';
 import { withCorrections } from './corrections/index.js';
 import { withTimeoutsOf } from './defaults/apply.js';
-import { formerDefaultsOf } from './defaults/former.js';
+import { writerOf } from './defaults/former.js';
 import { withOrdinaryDefaults } from './defaults/ordinary.js';
 import type { WarmUp } from './expression/warm-up.js';
 import { keywordsOf } from './family.js';
@@ -142,7 +142,7 @@ export function parseScenario(
       declaredPathIn(root, path, options),
     ),
     ignored,
-    former: formerDefaultsOf(text),
+    writer: writerOf(text),
     hasFormerNetwork: needsFormerNetwork(text),
     isRecorded: isShrunk,
   };

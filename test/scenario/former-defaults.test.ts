@@ -4,7 +4,6 @@ import { builtinModels } from '../../models/index.js';
 import { printElsewhere } from '../../src/experiment/hunt/print-elsewhere.js';
 import { parseScenario } from '../../src/host/builtin.js';
 import { isFact } from '../../src/scenario/defaults/facts.js';
-import { FORMER_DEFAULTS } from '../../src/scenario/defaults/former.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import type { Override } from '../../src/scenario/settings.js';
 
@@ -77,9 +76,4 @@ describe('a replay file', () => {
         expect(timesOf(scenarioOf(header(writer) + text))).toEqual(timesWith(times));
     },
   );
-});
-
-test('the table of former defaults names parameters that exist', () => {
-  for (const { key, models: names = [] } of FORMER_DEFAULTS)
-    for (const name of names) expect(models.get(name)).toHaveProperty(key);
 });

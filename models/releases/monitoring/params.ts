@@ -13,6 +13,7 @@ import {
   structured,
   withChanges,
 } from '../../../src/model/index.js';
+import { formerly } from '../../kit/former.js';
 import { noChanges, shared } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
 import { checkWindow, durationOf, isGauge, type Query, readMetric, readThreshold } from './query.js';
@@ -155,8 +156,12 @@ const definitions = {
     true,
     'Whether a node exports its error counter from its start. Otherwise the series appears with the first error',
   ),
-  start: startParam(
-    'With `warm`, the windows of the alerts are full of the traffic, errors and latencies that the system has without faults and releases, and an alert that these set off is already firing. With `cold`, they are empty',
+  start: formerly(
+    startParam(
+      'With `warm`, the windows of the alerts are full of the traffic, errors and latencies that the system has without faults and releases, and an alert that these set off is already firing. With `cold`, they are empty',
+    ),
+    'cold',
+    '0.6.0-dev',
   ),
 };
 

@@ -15,6 +15,7 @@ import {
   withChanges,
 } from '../../../src/model/index.js';
 import { KEY_VALUE_TIME } from '../../kit/facts.js';
+import { formerly } from '../../kit/former.js';
 import { messageSizeParams } from '../../kit/message-size.js';
 import { FASTER_DETECTION, IF_STATED, noChanges, shared } from '../../kit/params.js';
 import { keyValueApplyTime } from '../../kit/replay.js';
@@ -83,12 +84,16 @@ const definitions = {
     'Whether the next nodes on the ring replace unresponsive replicas and count towards R and W (sloppy quorum; Dynamo, §4.6). It requires `hintedHandoff`',
   ),
   handoffEvery: duration('500ms', 'Interval at which a node tries to deliver hints'),
-  handoffThrottle: orNone(
-    bandwidth(
-      '1MiB/s',
-      'Rate at which a replica is sent its hints, which the other nodes share equally (hinted_handoff_throttle in Cassandra). A hint has 128 bytes plus the size of its write. Delivery also slows down while hints queue at the replica, and a hint is sent again only after `timeout`. With `none`, every attempt sends all unacknowledged hints at once',
+  handoffThrottle: formerly(
+    orNone(
+      bandwidth(
+        '1MiB/s',
+        'Rate at which a replica is sent its hints, which the other nodes share equally (hinted_handoff_throttle in Cassandra). A hint has 128 bytes plus the size of its write. Delivery also slows down while hints queue at the replica, and a hint is sent again only after `timeout`. With `none`, every attempt sends all unacknowledged hints at once',
+      ),
+      0,
     ),
-    0,
+    'none',
+    '0.6.0-dev',
   ),
   antiEntropy: orNone(shared.antiEntropy('1s', 'The nodes compare Merkle trees (Dynamo, §4.7)'), Infinity),
   tombstoneTtl: orNone(
@@ -134,12 +139,16 @@ const definitions = {
     '0s',
     'Time from executing a read until the replica sends its response (S in the WARS model)',
   ),
-  service: asFact(
-    shared.serviceByOperation(
-      '100us',
-      'Every replica that is asked occupies one core for this time. The reads that precede a write count as `read`, and repairs as `write`',
+  service: formerly(
+    asFact(
+      shared.serviceByOperation(
+        '100us',
+        'Every replica that is asked occupies one core for this time. The reads that precede a write count as `read`, and repairs as `write`',
+      ),
+      KEY_VALUE_TIME,
     ),
-    KEY_VALUE_TIME,
+    '0ms',
+    '0.5.0',
   ),
   servicePerItem: shared.servicePerItem(),
   applyTime: keyValueApplyTime(),

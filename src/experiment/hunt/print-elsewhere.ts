@@ -2,7 +2,6 @@
 
 import type { AnyModel } from '../../model/model.js';
 import type { ParamSpec } from '../../model/params.js';
-import { FORMER_DEFAULTS, formerValue } from '../../scenario/defaults/former.js';
 import { printScenario } from '../../scenario/print.js';
 import { defaultSettings, visible } from '../../scenario/read/params.js';
 import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
@@ -43,8 +42,7 @@ function statedParams(group: NodeGroup, models: Models): NodeGroup['params'] {
   const preset = model.like?.[String(group.params.like)] ?? {};
   const isDerived = (spec: ParamSpec) =>
     spec.kind === 'duration' ? spec.derive?.(visible(group.params)) !== undefined : 'derive' in spec;
-  const hasChanged = (name: string) =>
-    formerValue(FORMER_DEFAULTS, model.name, `params.${name}`) !== undefined;
+  const hasChanged = (name: string) => model.params[name].former !== undefined;
   const isKept = (name: string) =>
     names.includes(name) || name in preset || hasChanged(name) || isDerived(model.params[name]);
   return Object.fromEntries(Object.entries(group.params).filter(([name]) => isKept(name)));

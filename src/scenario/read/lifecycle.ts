@@ -185,9 +185,11 @@ export function readLifecycle(
   return read.complete && { ...read.complete, start: defaultStart(context, groups.get(entry.key)!) };
 }
 
-function defaultStart({ former }: ScenarioContext, { model, resizers = [] }: Group): Lifecycle['start'] {
+const FORMER_START = { value: '0s', until: '0.5.0' };
+
+function defaultStart({ writer }: ScenarioContext, { model, resizers = [] }: Group): Lifecycle['start'] {
   const isOnDemand = resizers.some((each) => each.isOnDemand);
-  const text = formerValue(former, model!.name, 'lifecycle.start') ?? startTimeOf(model, isOnDemand).default;
+  const text = formerValue(FORMER_START, writer) ?? startTimeOf(model, isOnDemand).default;
   return defaultOf({ ...LIFECYCLE.start, default: text }) as Lifecycle['start'];
 }
 

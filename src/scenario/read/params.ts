@@ -98,7 +98,7 @@ export function readParams(
             context,
             groups,
             (context.isCold ? coldStartOf(param) : undefined) ??
-              formerValue(context.former, model.name, `params.${name}`) ??
+              formerValue(param.former, context.writer) ??
               (defaults?.[name] as Json | undefined),
           )
         : param.kind === 'structured'

@@ -1,5 +1,6 @@
 /** The parameters of the recovery from a dropped table. */
 import { change, choice, duration, startParam, withChanges } from '../../../../src/model/index.js';
+import { formerly } from '../../../kit/former.js';
 import { noChanges } from '../../../kit/params.js';
 import { rule } from '../../../kit/rule.js';
 
@@ -15,8 +16,12 @@ export const tableRecoveryParams = withChanges(
       '1h',
       'The delayed replica applies each commit this long after it was made, as with recovery_min_apply_delay',
     ),
-    start: startParam(
-      'With `warm`, a delayed replica has the log of a full `replicaDelay` to replay, however early the table is dropped. With `cold`, it has only the log of the run',
+    start: formerly(
+      startParam(
+        'With `warm`, a delayed replica has the log of a full `replicaDelay` to replay, however early the table is dropped. With `cold`, it has only the log of the run',
+      ),
+      'cold',
+      '0.6.0-dev',
     ),
   },
   {
