@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { seedsOf } from '../../../src/experiment/run/simulate.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { drawsOf, systemOf } from '../../generator/systems.js';
-import { decided } from '../../support/decided.js';
+import { decided, decidedBy } from '../../support/decided.js';
 import { effort } from '../../support/effort.js';
 import { parsed } from '../../support/evaluated.js';
 import { partOf } from '../../support/part.mjs';
@@ -22,14 +22,25 @@ function scenarioOf(design: object) {
 const evaluationOf = (scenario, seed: string) =>
   runOne(scenario, models, seed, { histories: 'needed' }).summary.evaluations[0];
 
+/** A question about an unstated fact would satisfy the first relation, whatever the runs have shown. */
+const decidedAsGiven = (scenario, runs?: number) =>
+  decidedBy(
+    (own, seed) => runOne(own, models, seed, { histories: 'needed' }),
+    scenario,
+    runs,
+    models,
+    undefined,
+    'given',
+  );
+
 describe('an automatic run agrees with one that is ten times as long', () => {
   /** The verdicts for bounds just over a tenth below and above the value of the long run, which measures from the same time on. */
   function verdictsOf(design: object, metric: string) {
     const bounded = (bound: string) => scenarioOf({ ...design, expect: [`${metric} < ${bound}`] });
-    const { warmUp, duration } = decided(bounded('1s'), 1).shown.scenario;
+    const { warmUp, duration } = decidedAsGiven(bounded('1s'), 1).shown.scenario;
     const times = { warmUp: `${warmUp}ns`, duration: `${10 * duration}ns` };
     const { value } = evaluationOf(scenarioOf({ ...design, ...times, expect: [`${metric} < 1s`] }), 'long');
-    return [0.89, 1.11].map((factor) => decided(bounded(`${Math.round(factor * value)}ns`)).verdict);
+    return [0.89, 1.11].map((factor) => decidedAsGiven(bounded(`${Math.round(factor * value)}ns`)).verdict);
   }
 
   test.each(SYSTEMS)('system %i', (number) => {
