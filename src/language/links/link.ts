@@ -25,12 +25,12 @@ export const LINK = settings({
     default: '0%',
     doc: 'The share of packets that are lost. TCP sends them again, which delays a message by a round trip, or by 200 ms more if its last or only packet is lost. Datagrams are lost for good.',
   },
-  duplicate: estimable({ kind: 'ratio', default: '0%', doc: 'The share of messages that arrive twice.' }),
-  corrupt: estimable({
+  duplicate: { kind: 'ratio', default: '0%', doc: 'The share of messages that arrive twice.' },
+  corrupt: {
     kind: 'ratio',
     default: '0%',
     doc: 'The share of messages that are corrupted in transit.',
-  }),
+  },
   checksum: estimable({
     kind: 'flag',
     default: true,

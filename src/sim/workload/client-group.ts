@@ -33,7 +33,7 @@ export const SENDING = settings({
     compiles: true,
     doc: 'The time after which no new operation starts. The default is the end of the run.',
   }),
-  maxInFlight: estimable({
+  maxInFlight: {
     kind: 'count',
     min: 1,
     max: 10_000_000,
@@ -41,7 +41,7 @@ export const SENDING = settings({
     default: 'unlimited',
     compiles: true,
     doc: 'The maximum number of concurrent operations in the group. Further arrivals are shed.',
-  }),
+  },
   maxOperations: estimable({
     kind: 'count',
     min: 1,

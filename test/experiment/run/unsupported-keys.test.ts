@@ -69,3 +69,14 @@ test('a new mapping counts only if one of its keys differs from its default', ()
   expect(findings(NODE, mapping, { 'nodes.api.novel.size': '2' }).ignored).toBe('nodes.api.novel.size');
   expect(findings(NODE, mapping, {})).toEqual(SUPPORTED);
 });
+
+test.each([
+  ['network.duplicate', '50%'],
+  ['network.corrupt', '60%'],
+  ['clients.users.maxInFlight', '1'],
+])('%s changes the load, so the estimate names it, and no overload is certain', (path, value) => {
+  expect(findings(NODE, NEW, { [path]: value })).toMatchObject({
+    ignored: path,
+    overloads: [false, false, false],
+  });
+});
