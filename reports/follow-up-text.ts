@@ -13,6 +13,9 @@ export const timeText = (time_s: number): string =>
 
 const roughly = (time_s: number): string => timeText(Number(time_s.toPrecision(3)));
 
+const placeText = ({ place }: NonNullable<FollowUp['leader']>): string =>
+  place.includes('/') ? place : `in ${place}`;
+
 /** The measured period, and the further runs that found nothing. */
 export const periodText = (
   { warmUp_s, duration_s, isChosen }: RunPeriod,
@@ -38,6 +41,7 @@ export const periodText = (
 /** Says when the expectations fail, if they hold at the times of the file. */
 export function lateFailureText({
   heldUntil_s,
+  leader,
   moved,
   shortened,
   projected,
@@ -45,6 +49,8 @@ export function lateFailureText({
 }: FollowUp = {}): string | undefined {
   if (longerDay?.isMissed)
     return `the expectations hold only in the compressed day. A backlog builds up at the peak and grows with the length of the day, as a day of ${timeText(longerDay.day_s)} has shown`;
+  if (leader)
+    return `the expectations do not hold while the leader of ${leader.group} is ${placeText(leader)}. If the leader has a fixed place, state it with the key leader`;
   if (moved)
     return `the expectations hold with the fault at ${timeText(moved.from_s)}, but not at ${timeText(moved.to_s)}. If its time is certain, add pinned: true to the fault`;
   if (!heldUntil_s) return undefined;
@@ -61,8 +67,15 @@ export function lateFailureText({
 }
 
 /** The same in a few words, for one of several variants. */
-export function whenText({ heldUntil_s, moved, shortened, longerDay }: FollowUp = {}): string | undefined {
+export function whenText({
+  heldUntil_s,
+  leader,
+  moved,
+  shortened,
+  longerDay,
+}: FollowUp = {}): string | undefined {
   if (longerDay?.isMissed) return 'with a longer day';
+  if (leader) return `if the leader is ${placeText(leader)}`;
   if (moved) return `with the fault at ${timeText(moved.to_s)}`;
   if (heldUntil_s && shortened) return `during ${shortened.names.join(', ')}`;
   return heldUntil_s ? `after ${timeText(heldUntil_s)} of load` : undefined;

@@ -54,6 +54,10 @@ export const followUp = record('What was tried beyond the measured period of the
       },
     ),
   ).exactOptional(),
+  leader: record('Present if an expectation is missed while the leader of a group is in one of its places.', {
+    group: text('The node group.'),
+    place: text('The region, zone or node.'),
+  }).exactOptional(),
   faultTimes: count('The number of other times at which the faults were tried.').exactOptional(),
   moved: record('Present if an expectation is missed at another time of the faults.', {
     from_s: number('The time of the first fault that is not pinned.'),

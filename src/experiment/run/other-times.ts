@@ -212,7 +212,7 @@ function heldAtPeak(scenario: Scenario): Scenario['clients'] {
   );
 }
 
-/** The settings with which the file of `stated` gives the times of `variant`. */
+/** The settings with which the file of `stated` gives the times of `variant`, and the places of its leaders. */
 export function timeSettings(stated: Scenario, variant: PlannedScenario): Override[] {
   const open = stated.timing?.open ?? [];
   // The bounds apply until the recovery only as long as the duration is left out.
@@ -227,6 +227,11 @@ export function timeSettings(stated: Scenario, variant: PlannedScenario): Overri
   return [
     ...paths.map((path) => ({ path, value: periodNotation(path, period, variant) })),
     ...hastenedSettings(variant),
+    ...variant.nodes.flatMap(({ name, leader }) =>
+      leader === undefined || stated.nodes.some((each) => each.name === name && each.leader === leader)
+        ? []
+        : { path: `nodes.${name}.leader`, value: leader },
+    ),
     ...(stated.timing?.recurring ? [{ path: 'faults', value: faultList(stated.faults) }] : []),
     ...time('warmUp', variant.warmUp, stated.warmUp, open.includes('warmUp')),
     ...(isChosen ? [] : time('duration', variant.duration, stated.duration, open.includes('duration'))),

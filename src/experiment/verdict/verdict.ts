@@ -22,6 +22,7 @@ import { distantJobs } from './probes/distant-jobs.js';
 import { distantLimits } from './probes/distant-limits.js';
 import { type Findings, firmReasonsOf, withFacts } from './probes/findings.js';
 import { laterPeriods } from './probes/later-periods.js';
+import { leaderPlaces } from './probes/leader-places.js';
 import { movedFaults } from './probes/moved-faults.js';
 import { realDay } from './probes/real-day.js';
 import { guardReasons, isAwaited, isFailure, type Outcome, verdictOfReason } from './reasons.js';
@@ -60,7 +61,7 @@ interface Conclusion extends Required<Omit<Findings, 'continued'>> {
 }
 
 /** What a pass must withstand beyond its measured period, in this order. */
-const PROBES = [laterPeriods, distantLimits, distantJobs, movedFaults, realDay];
+const PROBES = [laterPeriods, distantLimits, distantJobs, leaderPlaces, movedFaults, realDay];
 
 /** Decides a scenario from the first runs of its measured period. */
 export function* decide(question: Question, first: Trial): Procedure<Decision> {
@@ -178,9 +179,10 @@ function decisionOf(
 const asCutShort = (result: ExpectationResult): ExpectationResult =>
   result.verdict === 'pass' && result.metric ? { ...result, isCutShort: true } : result;
 
-/** Whether an expectation is missed after the measured period, at another time of the faults, or in a longer day. */
+/** Whether an expectation is missed after the measured period, with the leader in one place, at another time of the faults, or in a longer day. */
 export const isElsewhere = ({ followUp }: Decision): boolean =>
-  followUp.moved !== undefined || followUp.heldUntil_s !== undefined || followUp.longerDay?.isMissed === true;
+  (followUp.leader ?? followUp.moved ?? followUp.heldUntil_s) !== undefined ||
+  followUp.longerDay?.isMissed === true;
 
 /** Whether a backlog that grew in the measured period settled later. The metrics must then be read anew from the shown runs. */
 export const hasSettled = (
@@ -191,7 +193,7 @@ export const hasSettled = (
   decision.shown.evaluator !== evaluator &&
   decision.shown.scenario.timing?.isContinued !== scenario.timing?.isContinued &&
   decision.followUp.continuedTo_s !== undefined &&
-  decision.followUp.moved === undefined;
+  (decision.followUp.leader ?? decision.followUp.moved) === undefined;
 
 /** Replaces the provisional verdict of a result. */
 export function decided(result: Result, decision: Decision | undefined): Result {

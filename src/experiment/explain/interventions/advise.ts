@@ -111,14 +111,16 @@ function timesOfFailure(
   shown: PlannedScenario,
   { followUp = {}, reasons, steadiness }: Result,
 ): PlannedScenario | undefined {
-  const { continuedTo_s, heldUntil_s, extendedFrom_s, moved } = followUp;
+  const { continuedTo_s, heldUntil_s, extendedFrom_s, moved, leader } = followUp;
   if (
     continuedTo_s &&
     steadiness.kind !== 'growing' &&
     reasons.some(({ kind }) => kind === 'growing backlog')
   )
     return laterPeriod(shown, Math.round(continuedTo_s * SECOND));
-  return shown.plan?.isChosen || heldUntil_s !== undefined || extendedFrom_s || moved ? shown : undefined;
+  return shown.plan?.isChosen || heldUntil_s !== undefined || extendedFrom_s || moved || leader
+    ? shown
+    : undefined;
 }
 
 /** Runs at other times may check fewer expectations than the result lists. */

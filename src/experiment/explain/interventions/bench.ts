@@ -205,7 +205,7 @@ function withCommonWarmUp(base: () => Point, runner: Runner) {
 
 const faultAt = ({ faults }: Scenario) => faults.find(isMovable)?.at ?? 0;
 
-/** Gives a variant the times of `shown`, and the expectations that apply then. */
+/** Gives a variant the times and the leaders of `shown`, and the expectations that apply then. */
 function atTimesOf(
   shown: PlannedScenario | undefined,
   variant: LoadedScenario,
@@ -223,7 +223,11 @@ function atTimesOf(
   // Only the unchanged design has earlier runs. One that went beyond the period has a digest that no variant can match.
   const earlier = isChanged || plan?.earlier?.some(({ isPast }) => isPast) ? undefined : plan?.earlier;
   const timed = withTimes(scenario, times, { ...plan, earlier, stopsIfHopeless: undefined });
-  const own = { ...timed, timing: { ...timing, timers: scenario.timing!.timers } };
+  const nodes = timed.nodes.map((group) => {
+    const leader = group.leader ?? shown.nodes.find(({ name }) => name === group.name)?.leader;
+    return leader === undefined ? group : { ...group, leader };
+  });
+  const own = { ...timed, nodes, timing: { ...timing, timers: scenario.timing!.timers } };
   return { ...variant, scenario: checking(own, expect) };
 }
 

@@ -16,6 +16,7 @@ import { type ModelFacts, unaddressedIn, unsettledReasons } from './unfinished-w
 import { unpushedFor } from './unpushed-messages.js';
 
 export { choicesIn } from './choices.js';
+export { type Leader, leadersOf } from './leaders.js';
 export {
   behindQueues,
   growsWith,

@@ -77,7 +77,11 @@ export async function sendRuns(
 /** More seeds of the measured period add nothing to a verdict that comes from other times. */
 const isRefinable = ({ seeds, reasons, followUp = {} }: Result): boolean =>
   seeds.length < SEEDS.max &&
-  (followUp.moved ?? followUp.heldUntil_s ?? followUp.longerDay ?? followUp.extendedFrom_s) === undefined &&
+  (followUp.leader ??
+    followUp.moved ??
+    followUp.heldUntil_s ??
+    followUp.longerDay ??
+    followUp.extendedFrom_s) === undefined &&
   reasons.every(({ kind }) => kind !== 'drift');
 
 /** Copies the result of a search to a report of more runs, if those fail too. */
