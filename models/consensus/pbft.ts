@@ -7,10 +7,13 @@
  */
 
 import { demand, electsLeader, type Model, needsEqualReplies } from '../../src/model/index.js';
+import { withCapacity } from '../kit/capacity.js';
 import { emptyMachine, entriesOf, machineEntries, OPERATIONS } from '../kit/key-value.js';
 import { leaderSelectors } from '../kit/leaders.js';
+import { withMessageCost } from '../kit/message-cost.js';
 import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { measures } from '../kit/raft/types.js';
+import { connected, executed } from '../kit/store-demand.js';
 import { withMessageCount } from './message-count.js';
 import { countCheckpoint } from './pbft/execution.js';
 import { admit, onPrePrepare, onRequest, onVote, propose } from './pbft/normal.js';
@@ -35,7 +38,7 @@ const protocol: Model<Pbft> = {
     'A key-value store replicated by Practical Byzantine Fault Tolerance (PBFT). With 3f + 1 nodes, it tolerates f Byzantine nodes. Clients send each request to all nodes, and wait for f + 1 equal replies.',
   source: 'Castro and Liskov, Practical Byzantine Fault Tolerance, OSDI 1999, §4',
   leavesOut:
-    'Signatures and requests use no processor time, and all messages between nodes have the same size. There is no batching, tentative execution, read-only optimisation, reconfiguration or proactive recovery. A state transfer sends the missing commands. The state is in memory, so a node that has restarted counts as one of the f faulty nodes, and hunts generate no crashes.',
+    'Signatures use no processor time beyond servicePerReplica, and all messages between nodes have the same size. There is no batching, tentative execution, read-only optimisation, reconfiguration or proactive recovery. A state transfer sends the missing commands. The state is in memory, so a node that has restarted counts as one of the f faulty nodes, and hunts generate no crashes.',
   operations: OPERATIONS,
   countMax: 100,
   callees: [],
@@ -55,6 +58,9 @@ const protocol: Model<Pbft> = {
   demand: {
     request: (_, load) => [
       demand.needs(quorumOf(load.nodes)),
+      // Every node serves every request.
+      connected(load, executed(load)),
+      demand.later(demand.times(load.nodes - 1, connected(load, executed(load)))),
       load.nodes > 1 && demand.wait(1.5 * load.roundTrip()),
       demand.ignores('the traffic of PBFT'),
     ],
@@ -79,7 +85,9 @@ const protocol: Model<Pbft> = {
   },
 };
 
-export const pbft = withMessageCount(protocol, ({ decided }) => decided.length);
+export const pbft = withCapacity(
+  withMessageCount(withMessageCost(protocol), ({ decided }) => decided.length),
+);
 
 function start(ctx: Ctx): State {
   const state: State = {

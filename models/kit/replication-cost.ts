@@ -30,7 +30,7 @@ const perReplicaOf = (byDefault: string, more = '') =>
   asFact(
     delay(
       byDefault,
-      `Processor time (CPU cost) of replication that the leader spends for each replica on each batch of writes. A round of heartbeats, such as one that confirms reads, costs this time at both ends${more}`,
+      `Processor time (CPU cost) of replication for each replica. The leader spends it on each batch of writes. A round of heartbeats, such as one that confirms reads, costs this time at both ends${more}`,
     ),
     REPLICATION_COST,
   );

@@ -34,6 +34,7 @@ import { withCapacityParams } from '../kit/capacity.js';
 import { withEngine } from '../kit/engine/store.js';
 import { noWrites, startSync } from '../kit/group-commit.js';
 import { lookUp, OPERATIONS } from '../kit/key-value.js';
+import { withMessageCost } from '../kit/message-cost.js';
 import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { replayResources } from '../kit/replay.js';
 import { withinGroup } from '../kit/rule.js';
@@ -154,7 +155,7 @@ const withoutEngine = withCapacityParams<ShardedStore>({
   monitor,
 });
 
-export const shardedStore = withEngine(withoutEngine, recordsIn);
+export const shardedStore = withEngine(withMessageCost(withoutEngine), recordsIn);
 
 function onTick(state: State, ctx: Ctx): void {
   ctx.setTimer({ kind: 'tick' }, ctx.params.heartbeat);

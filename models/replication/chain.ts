@@ -15,6 +15,7 @@ import { logSynced, syncLog } from '../kit/durable-log.js';
 import { itemsIn, withEngine } from '../kit/engine/store.js';
 import { fencedBy } from '../kit/fencing.js';
 import { entriesOf, machineEntries, OPERATIONS } from '../kit/key-value.js';
+import { withMessageCost } from '../kit/message-cost.js';
 import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { replayResources } from '../kit/replay.js';
 import { reportReplication } from '../kit/replication-meter.js';
@@ -40,7 +41,7 @@ const withoutEngine = withCapacityParams<Chain>({
     'never compacted. No request completes while a joining node catches up. Clients do not know the head ' +
     'and the tail, so other nodes forward their requests. With CRAQ, a node keeps only the committed ' +
     'version of a key. Reordering slows the chain down, because a message that arrives early is dropped ' +
-    'and resent one heartbeat later. Forwarding uses no processor time, and applying a write does not occupy a core.',
+    'and resent one heartbeat later. Applying a write does not occupy a core.',
   operations: OPERATIONS,
   countMax: 1000,
   params,
@@ -120,8 +121,9 @@ const withoutEngine = withCapacityParams<Chain>({
   monitor,
 });
 
-export const chain = withEngine(withoutEngine, ({ request }: { request: { items?: number } }) =>
-  itemsIn(request),
+export const chain = withEngine(
+  withMessageCost(withoutEngine),
+  ({ request }: { request: { items?: number } }) => itemsIn(request),
 );
 
 function onTick(state: State, ctx: Ctx): void {

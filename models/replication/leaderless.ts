@@ -15,6 +15,7 @@ import { carriesResponse, defaultRules } from '../../src/model/index.js';
 import { takeConnection, withCapacityParams } from '../kit/capacity.js';
 import { itemsIn, withEngine } from '../kit/engine/store.js';
 import { startSync } from '../kit/group-commit.js';
+import { withMessageCost } from '../kit/message-cost.js';
 import { MESSAGE_SIZE_EVENTS, rejectsSize } from '../kit/message-size.js';
 import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { replayResources } from '../kit/replay.js';
@@ -52,8 +53,8 @@ const withoutEngine = withCapacityParams<Leaderless>({
     'There are no membership changes and no virtual nodes. Clients pass no version context: a write ' +
     'supersedes the versions that its coordinator reads or stores (see `context`), so concurrent writes ' +
     'through one coordinator do not become siblings. Requests are not deduplicated, so a retried request ' +
-    'is executed again. The coordinator holds the connection, but only replicas spend processor time, and ' +
-    'anti-entropy uses none. Hints never expire, and those for one key are merged. A replica drops no write that ' +
+    'is executed again. The coordinator holds the connection, but only replicas spend service time, and ' +
+    'comparing Merkle trees takes none. Hints never expire, and those for one key are merged. A replica drops no write that ' +
     'has waited too long; instead, the delivery of hints slows down while they queue. There is no gossip: each coordinator detects ' +
     'dead replicas from its own reads, still sends them writes, and does not rank live replicas by latency or distance.',
   operations: {
@@ -148,7 +149,9 @@ const withoutEngine = withCapacityParams<Leaderless>({
   assumes,
   traits: [
     defaultRules({
-      events: () => ({
+      events: ({ like }) => ({
+        // In Cassandra, each client chooses these as its consistency level.
+        ...(like !== 'none' && { r: true, w: true }),
         timeout: 'a quorum does not respond in time',
         nodeTimeout: AVOIDED,
         ...MESSAGE_SIZE_EVENTS,
@@ -161,7 +164,7 @@ const withoutEngine = withCapacityParams<Leaderless>({
   monitor,
 });
 
-export const leaderless = withEngine(withoutEngine, itemsIn);
+export const leaderless = withEngine(withMessageCost(withoutEngine), itemsIn);
 
 /** Clears the events of the previous step, which the monitor has already read. */
 function forgetNotes(state: State): void {

@@ -12,6 +12,7 @@
 import type { AnyModel, Json, Model } from '../../src/model/index.js';
 import { withCapacity } from '../kit/capacity.js';
 import { itemsIn, withEngine } from '../kit/engine/store.js';
+import { withMessageCost } from '../kit/message-cost.js';
 import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { replayResources, reportBacklog } from '../kit/replay.js';
 import { connected, executed, replicated } from '../kit/store-demand.js';
@@ -50,7 +51,7 @@ import { seenOf } from './multi-leader/version-vector.js';
 
 /** Creates the model with the given implementation of conflict resolution. */
 export const multiLeaderWith = (resolve: Resolve): Model<MultiLeader> =>
-  withEngine(withoutEngine(resolve), itemsIn);
+  withEngine(withMessageCost(withoutEngine(resolve)), itemsIn);
 
 const withoutEngine = (resolve: Resolve): Model<MultiLeader> =>
   withCapacity<MultiLeader>({
@@ -64,7 +65,7 @@ const withoutEngine = (resolve: Resolve): Model<MultiLeader> =>
       'There are no membership changes, multi-key transactions or cas. The operation log and the tombstones' +
       ' of lists are never deleted. A request that a client sends to two members may be executed twice. A ' +
       'ring does not route around a failed member, so operations wait for its return or for anti-entropy. ' +
-      'Replication messages use no processor time, and applying a write does not occupy a core.',
+      'Applying a write does not occupy a core.',
     operations: {
       read: 'returns the value of a key, for any data type',
       write: 'sets a register',

@@ -20,6 +20,7 @@ import { CAPACITY_APPLIES, capacityResources, servesItemsAt, takeConnection } fr
 import { keyInData } from '../kit/key-value.js';
 import { LocalLog } from '../kit/local-log.js';
 import { majorityOf } from '../kit/majority.js';
+import { withMessageCost } from '../kit/message-cost.js';
 import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { logHandlers, ReplicatedLog, type StateMachine } from '../kit/replicated-log.js';
 import { withinGroup } from '../kit/rule.js';
@@ -38,7 +39,7 @@ import type { Ctx, State, Store } from './store/types.js';
 /** Interval at which a leader announces itself, so that all nodes can redirect clients to it. */
 const ADVERTISE_EVERY = SECOND;
 
-export const store: Model<Store> = {
+const withoutCost: Model<Store> = {
   name: 'transactions/store',
   kind: 'store',
   about:
@@ -144,6 +145,8 @@ export const store: Model<Store> = {
   assumes: ({ replicas }) => ({ goneMax: Math.ceil(replicas / 2) - 1 }),
   monitor,
 };
+
+export const store = withMessageCost(withoutCost);
 
 const coordinates = ({ shard, shards, leader }: State, { key }: Request): boolean =>
   leader !== undefined && shardOfKey(key, shards) === shard;

@@ -6,6 +6,8 @@ type HuntValues = Readonly<Record<string, string | number | boolean>>;
 
 /** How a run shows that a parameter acted. */
 export type Evidence =
+  /** The parameter acts in every run. */
+  | true
   /** The model records this counter or `sometimes` condition, or an observer reports it as `evidence`. */
   | string
   /** The parameter is the timeout of the requests, or of the handshakes, to the groups that these parameters name. */

@@ -39,7 +39,7 @@ ${clientsOf('gate')}`,
   'transactions/ledger': alone('transactions/ledger', '', 'operations: { read: 100% }'),
   'transactions/stock': alone('transactions/stock', '', 'operations: { read: 100% }'),
   'transactions/task': alone('transactions/task', '', 'operations: { read: 100% }'),
-  'transactions/store': alone('transactions/store'),
+  'transactions/store': alone('transactions/store', 'count: 3, params: { replicas: 3 }'),
   'messaging/read-model': `nodes:
   db: { model: database, params: { outbox: poll, upstream: it } }
   it: { model: messaging/read-model, params: { upstream: db } }

@@ -209,3 +209,11 @@ describe('calls to a slow, healthy group', () => {
     expect(scenario.clients[0]!.operations.map(({ f }) => f)).toEqual(['read', 'write']);
   });
 });
+
+test.each(['r', 'w'])(
+  'the consistency level %s of Cassandra is listed unless the file states it',
+  (param) => {
+    expect(listed(param, it('cassandra', '', 3))).toMatchObject({ value: '2' });
+    expect(listed(param, it('cassandra', `${param}: 1`, 3))).toBeUndefined();
+  },
+);

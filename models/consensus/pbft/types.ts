@@ -13,6 +13,8 @@ import {
   type Request,
   withChanges,
 } from '../../../src/model/index.js';
+import { capacityParams } from '../../kit/capacity.js';
+import { formerly } from '../../kit/former.js';
 import type { Machine, Operation } from '../../kit/key-value.js';
 import { FAILURE_TIMEOUT_CHANGES, HEARTBEAT_CHANGES, IF_STATED, shared } from '../../kit/params.js';
 import type { Command, Replica } from '../replica/replica.js';
@@ -32,6 +34,7 @@ export const params = withChanges(
       'Number of log entries between checkpoints. At most twice as many entries can follow the last stable checkpoint',
       { min: 1 },
     ),
+    service: formerly(capacityParams.service, '0ms', '0.6.0-dev'),
   },
   {
     electionTimeout: FAILURE_TIMEOUT_CHANGES,

@@ -17,6 +17,7 @@ import { fencedBy } from '../../kit/fencing.js';
 import { entriesOf, machineEntries, OPERATIONS } from '../../kit/key-value.js';
 import { leaderSelectors } from '../../kit/leaders.js';
 import { majorityOf } from '../../kit/majority.js';
+import { withMessageCost } from '../../kit/message-cost.js';
 import { PROTOCOL_STATE } from '../../kit/protocol-state.js';
 import { measureElections } from '../../kit/raft/monitor/measures.js';
 import { measures } from '../../kit/raft/types.js';
@@ -29,8 +30,7 @@ import { applyDecided, type Command, isSameCommand, isWrite, type Replica } from
 export const LEAVES_OUT =
   'There is no reconfiguration, and there are no snapshots, so the log grows without limit. Reads go through the' +
   ' log. Each request is sent in a message of its own, without batching or flow control. A leader that is cut' +
-  ' off does not step down, and a node that rejoins may depose a working leader. Replication messages use no' +
-  ' processor time.';
+  ' off does not step down, and a node that rejoins may depose a working leader.';
 
 /**
  * @param term the ballot, view or epoch of a node
@@ -74,7 +74,7 @@ export function replicatedStore<T extends Monitored & { readonly state: Replica 
     isWrite,
   });
   return withCapacity(
-    withMessageCount(replicated, ({ decided }) => decided.length),
+    withMessageCount(withMessageCost(replicated), ({ decided }) => decided.length),
     ({ role }) => role === 'leader',
   );
 }

@@ -17,7 +17,7 @@ const assumedValue = record('An unstated value that acted.', {
   setting: text('The path at which the file can state the value, as for --set.'),
   value: text('The assumed value, in the notation of scenario files.'),
   effect: oneOf(
-    'What was observed. `load` refers to keys or shares of operations. `withstood` marks a fact that moves a metric, but not the verdict.',
+    'What was observed. `load` marks a value that acts in every run, such as the keys or a consistency level. `withstood` marks a fact that moves a metric, but not the verdict.',
     EFFECTS,
   ),
   event: text('For the effect `event`, the name under which the model records it.').exactOptional(),

@@ -51,6 +51,7 @@ export function unstatedParams(
   const preset = model.like?.[String(params.like)] ?? {};
   const unused = unusedParams(model, params).map(({ param }) => param);
   const watchFor = (param: string, evidence: Evidence): Watch | undefined => {
+    if (evidence === true) return { kind: 'load' };
     if (typeof evidence === 'string') return { kind: 'event', name: evidence };
     if ('timeoutOf' in evidence) {
       const { timeoutOf, isHandshake } = evidence;

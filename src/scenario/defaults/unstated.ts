@@ -63,7 +63,7 @@ export type Watch =
   | { readonly kind: 'event'; readonly name: string }
   /** These node groups assume a popularity for the keys, and record this counter when it acts. */
   | { readonly kind: 'popularity'; readonly name: string; readonly groups: readonly string[] }
-  /** The value describes the load, so it acts in every run. */
+  /** The value acts in every run, as one that describes the load does. */
   | { readonly kind: 'load' };
 
 /** Whether the file, or a setting, has a value at this path. */

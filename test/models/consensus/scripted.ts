@@ -21,6 +21,7 @@ export function scripted<State>(model: AnyModel, flaw = 'none', count = 3) {
     maxConnections: Infinity,
     service: NO_TIME,
     servicePerItem: NO_TIME,
+    servicePerReplica: NO_TIME,
     applyTime: NO_TIME,
   };
   const monitor = model.monitor!(
@@ -46,6 +47,7 @@ export function scripted<State>(model: AnyModel, flaw = 'none', count = 3) {
     const unobserved = [
       'track',
       'count',
+      'countUse',
       'guard',
       'sometimes',
       'version',
