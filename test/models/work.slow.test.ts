@@ -111,10 +111,18 @@ function textOf({ work, others, target, operation = 'publish' }: Kind, more: Add
   });
 }
 
-const monitoring = (when?: string) => ({
+const monitoring = (when?: string, start?: 'cold') => ({
   model: 'releases/monitoring',
-  params: { targets: 'work', scrapeInterval: '5s', alerts: when && { alert: { when, window: '15s' } } },
+  params: {
+    targets: 'work',
+    scrapeInterval: '5s',
+    start,
+    alerts: when && { alert: { when, window: '15s' } },
+  },
 });
+
+/** With the ordinary start time, a new version would serve only the last third of a run. */
+const released = (v2: object) => ({ versions: { v2 }, lifecycle: { start: '0s' } });
 
 const rollout = (params: object = {}) => ({
   model: 'releases/rollout',
@@ -137,7 +145,7 @@ const SECONDS_PER_MONTH = 730 * 3600;
 const MECHANISMS: Readonly<Record<string, Mechanism>> = {
   'errors of a version': {
     addition: (isOn) => ({
-      work: { versions: { v2: isOn ? { errors: '100%' } : {} } },
+      work: released(isOn ? { errors: '100%' } : {}),
       nodes: { deploy: rollout() },
       expect: ['error-rate(work.v2) > 99%'],
     }),
@@ -145,7 +153,7 @@ const MECHANISMS: Readonly<Record<string, Mechanism>> = {
   },
   'failures of a release': {
     addition: (isOn) => ({
-      work: { versions: { v2: isOn ? { errors: '100%' } : {} } },
+      work: released(isOn ? { errors: '100%' } : {}),
       nodes: { deploy: rollout() },
       expect: ['max(deploy.failed-requests) > 400'],
     }),
@@ -153,7 +161,7 @@ const MECHANISMS: Readonly<Record<string, Mechanism>> = {
   },
   'slowdown of a version': {
     addition: (isOn) => ({
-      work: { versions: { v2: isOn ? { slowdown: 3 } : {} } },
+      work: released(isOn ? { slowdown: 3 } : {}),
       nodes: { deploy: rollout() },
       expect: ['p50(work.v2) > 29ms'],
     }),
@@ -181,12 +189,13 @@ const MECHANISMS: Readonly<Record<string, Mechanism>> = {
     shows: hasPaged,
   },
   'alert on the rate': {
-    addition: (isOn) => ({ nodes: { prom: monitoring(`rate(work) > ${isOn ? 9 : 15}/s`) } }),
+    // After a warm start, the alert would have been firing for long, and would not page again.
+    addition: (isOn) => ({ nodes: { prom: monitoring(`rate(work) > ${isOn ? 9 : 15}/s`, 'cold') } }),
     shows: hasPaged,
   },
   gate: {
     addition: (isOn) => ({
-      work: { versions: { v2: isOn ? { errors: '100%' } : {} } },
+      work: released(isOn ? { errors: '100%' } : {}),
       nodes: {
         prom: monitoring(),
         deploy: rollout({ monitoring: 'prom', gate: 'error-rate < 1%', bake: '30s' }),

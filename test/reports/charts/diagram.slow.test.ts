@@ -141,7 +141,8 @@ test('a zone outage is shown with the error rate during the outage', async () =>
     { regions: { us: {} }, faults },
   );
   expect(sceneOf(diagram!).title).toMatch(/^33.* of the attempts of users to call a fail from 4 to 6 s$/);
-  expect(result.system!.edges[0]!.failed).toBeLessThan(0.1);
+  // The waiting calls reach the node when it returns, and keep it busy for another 2 s.
+  expect(result.system!.edges[0]!.failed).toBeCloseTo(4 / 10 / 3, 2);
 });
 
 test.each([
