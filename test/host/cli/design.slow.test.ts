@@ -133,10 +133,14 @@ expect: [ "lag(workers) < 5s" ]
   expect(readFileSync(join(folder, 'jobs/report.md'), 'utf8')).toMatch(/Lag of workers.*Work done/);
 });
 
-test('the command of a row repeats its result', () => {
-  const { replay, expectations, period } = mode('db unreachable');
+test('the command of a row repeats its verdict, and with as many runs its result', () => {
+  const { replay, verdict, runs, expectations, period } = mode('db unreachable');
   const args = replay.match(/'[^']*'|\S+/g)!.map((word) => word.replaceAll("'", ''));
-  const replayed = JSON.parse(foretell(...args.slice(1), '--json', '--no-advice', '--no-report').stdout);
+  const resultWith = (...more: string[]) =>
+    JSON.parse(foretell(...args.slice(1), ...more, '--json', '--no-advice', '--no-report').stdout);
+  // A row has at least three runs for the intervals of its effects, whereas `run` stops at a clear failure.
+  expect(resultWith().verdict).toBe(verdict);
+  const replayed = resultWith('--runs', String(runs));
   expect([replayed.period, replayed.expectations]).toEqual([period, expectations]);
 });
 

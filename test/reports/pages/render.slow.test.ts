@@ -1,6 +1,7 @@
 /** Rendering is reproducible, measures its texts, and fails on warnings. */
 import { beforeAll, expect, test } from 'vitest';
 import type { Spec } from '../../../reports/charts/index.js';
+import { rareEpisode } from '../../../reports/charts/rare-episode.js';
 import { png } from '../../../reports/pages/png.js';
 import { createRenderer, type Renderer } from '../../../reports/pages/render.js';
 import { charts } from './fixture-charts.js';
@@ -38,6 +39,18 @@ test('extreme data renders without warnings or NaN', async () => {
     const svg = await renderer.svg(chart.name, chart.spec(data));
     expect(svg, chart.name).not.toMatch(/NaN|Infinity|undefined/);
   }
+});
+
+test.each([
+  ['ends', 2, 0, 40],
+  ['never ends, and fails every operation,', null, 1, null],
+])('a rare episode that %s renders without warnings or NaN', async (_, lasts_s, failed, slowest_ms) => {
+  const small = smallRun();
+  const windows = [-1, 0, 1].map((time_s) => ({ time_s, failed, slowest_ms }));
+  const episodes = [{ group: 'db', name: 'collapse', every_s: 3600, lasts_s, windows }];
+  const data = { ...small, result: { ...small.result, followUp: { episodes } } };
+  expect([rareEpisode.applies(small), rareEpisode.applies(data)]).toEqual([false, true]);
+  expect(await renderer.svg(rareEpisode.name, rareEpisode.spec(data))).not.toMatch(/NaN|Infinity|undefined/);
 });
 
 test('a Vega-Lite warning fails the render', async () => {
