@@ -18,6 +18,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { createAggregate } from '../explain/aggregate.js';
 import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
 import type { RunOutcome } from '../run/job.js';
+import { outagesOf } from '../run/outage.js';
 import type { RunSummary } from '../run/summary.js';
 import { type Precision, trackPrecision } from '../verdict/precision.js';
 import { ANY_LENGTH } from '../verdict/steadiness.js';
@@ -289,16 +290,20 @@ function borrowingOf(own: Scenario, other: Scenario): Borrowing | undefined {
     (each): each is Measured => each.kind === 'measured' && !names.has(withoutBound(each.text)),
   );
   if (borrowed.length === 0) return undefined;
-  return {
-    scenario: { ...own, expect: [...own.expect, ...borrowed] },
-    checked: (run) => ({
-      ...run,
-      evaluations: [
-        ...run.evaluations,
-        ...borrowed.map((each) => evaluateMeasured(each, metricsIn(each, run.measures))),
-      ],
+  const scenario = { ...own, expect: [...own.expect, ...borrowed] };
+  const checked = (run: RunSummary, { expect }: Scenario): RunSummary => ({
+    ...run,
+    evaluations: [
+      ...run.evaluations,
+      ...borrowed
+        .filter((each) => expect.includes(each))
+        .map((each) => evaluateMeasured(each, metricsIn(each, run.measures))),
+    ],
+    ...(run.duringOutages && {
+      duringOutages: run.duringOutages.map((each, i) => checked(each, outagesOf(scenario)[i]!.scenario)),
     }),
-  };
+  });
+  return { scenario, checked: (run) => checked(run, scenario) };
 }
 
 /** Adds the rows and expectations of `extended` to a design's own result, except for measures that it does not record. */

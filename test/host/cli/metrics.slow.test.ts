@@ -200,6 +200,14 @@ test('compare does not check a design against a measure that it does not record'
   expect(output).toMatch(/Not evaluated for B.*: p90\(jobs\.done\) < 300ms/);
 });
 
+test.each(['p50(users) < 1s', 'max(users) < 9s'])(
+  'compare checks a borrowed bound in a design that has a fault and expects %s',
+  (own) => {
+    const { b } = compareWith(`${queue(15, own)}faults: [ { at: 4s, for: 3s, pause: worker } ]`);
+    expect(b.expectations!.at(-1)).toMatchObject({ text: 'p90(jobs.done) < 300ms', verdict: 'fail' });
+  },
+);
+
 test('size: the bounds of the file apply in addition to --slo', () => {
   const found = size(queue(45, 'lag(worker) < 500ms'), ...WORKERS, '--slo', 'p50(users) < 1s');
   expect(found).toMatchObject({ answer: { number: 5 }, expected: ['lag(worker) < 500ms'] });
