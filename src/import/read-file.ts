@@ -1,13 +1,14 @@
 /** Detects the format of a file, and passes its content to the reader. The readable part of a broken file is kept. */
 import { formatCount } from '../analysis/format.js';
 import { put } from '../kernel/collect.js';
+import { HEAD_LINES } from '../language/table/table.js';
 import { JSON_FORMATS, TEXT_FORMATS } from './formats.js';
 import type { Format, Found, Reader } from './found.js';
+import { inMebibytes, JSON_BYTES_MAX, LimitError } from './limits.js';
 import { refusalOfJson, refusalOfText } from './refusals.js';
 
-/** The number of lines from which the format of a text is detected. */
-const HEAD_LINES = 200;
 const PROBLEMS_MAX = 10;
+const JOINED_LINES = 10_000;
 
 /**
  * Receives the lines of one file. JSON lines and text are streamed, but a multi-line JSON document is parsed at the
@@ -16,6 +17,9 @@ const PROBLEMS_MAX = 10;
 export class FileReader {
   private mode: 'unknown' | 'json lines' | 'json document' | 'text' = 'unknown';
   private held: string[] = [];
+  private heldLength = 0;
+  /** The number of entries at the start of `held` that are blocks of lines. */
+  private joined = 0;
   private lines = 0;
   private problems = 0;
   private textReader: Reader<string> | undefined;
@@ -34,17 +38,23 @@ export class FileReader {
     if (this.mode === 'unknown' && text.trim() !== '') this.mode = this.modeOf(text);
     if (this.mode === 'json lines') this.jsonLine(text, this.lines);
     else if (this.textReader !== undefined) this.guarded(this.lines, () => this.textReader!.add(text));
-    else if (this.held.push(text) >= HEAD_LINES && this.mode === 'text') this.beginText();
+    else if (this.hold(text) >= HEAD_LINES && this.mode === 'text') this.beginText();
     // If the second line is a complete document, the file is JSON lines and its first line is broken.
     else if (
       this.mode === 'json document' &&
       this.held.length === 2 &&
+      this.joined === 0 &&
       text.startsWith('{') &&
       this.isKnown(text)
     ) {
       this.mode = 'json lines';
       for (const [i, each] of this.held.splice(0).entries()) this.jsonLine(each, i + 1);
     }
+  }
+
+  /** Whether the lines so far begin one JSON document, which is parsed at the end. */
+  get isDocument(): boolean {
+    return this.mode === 'json document' && this.lines > 2;
   }
 
   /** If the rest of the file could not be read, `broken` gives the reason. */
@@ -67,6 +77,16 @@ export class FileReader {
         line: undefined,
         reason: `${problems - PROBLEMS_MAX} more lines could not be read`,
       });
+  }
+
+  /** Returns the number of lines that are held. */
+  private hold(text: string): number {
+    this.heldLength += text.length + 1;
+    checkLength(this.heldLength);
+    // Short lines take several times their length in memory until they are joined.
+    if (this.held.length === this.joined + JOINED_LINES)
+      this.joined = this.held.push(this.held.splice(this.joined).join('\n'));
+    return this.held.push(text);
   }
 
   private modeOf(line: string) {
@@ -101,6 +121,11 @@ export class FileReader {
   private json(value: unknown, line: number): void {
     const { file, found, jsonReaders, refused } = this;
     const format = [...jsonReaders.keys(), ...JSON_FORMATS].find((each) => each.matches(value));
+    // A tool such as jq may have collected the lines of a file in a list.
+    if (format === undefined && Array.isArray(value) && JSON_FORMATS.some((each) => each.matches(value[0]))) {
+      for (const item of value) this.json(item, line);
+      return;
+    }
     if (format === undefined) {
       const reason = refusalOfJson(value);
       (refused.get(reason) ?? put(refused, reason, { line, count: 0 })).count++;
@@ -123,6 +148,7 @@ export class FileReader {
     try {
       read();
     } catch (error) {
+      if (error instanceof LimitError) throw error;
       const isShape = error instanceof TypeError || !(error instanceof Error);
       this.report(line, isShape ? 'the data does not have the structure of its format' : error.message);
     }
@@ -131,6 +157,14 @@ export class FileReader {
   private report(line: number | undefined, reason: string): void {
     if (++this.problems <= PROBLEMS_MAX) this.found.problems.push({ file: this.file, line, reason });
   }
+}
+
+/** Throws {@link LimitError} if a text of this length cannot be parsed as a whole. */
+export function checkLength(length: number): void {
+  if (length > JSON_BYTES_MAX)
+    throw new LimitError(
+      `a JSON document or a line is larger than ${inMebibytes(JSON_BYTES_MAX)}; split it into several files, or write one export on each line`,
+    );
 }
 
 function parsed(text: string): unknown {
