@@ -21,7 +21,7 @@ const TABLE: readonly (readonly [mode: string, condition: string, findings: stri
   ['async reads anywhere', 'healthy', 'fffp'],
   ['async reads by token', 'partition', 'fppp'],
   // One run in six does not converge.
-  ['semi-sync without fencing', 'partition', 'ffff', '8'],
+  ['semi-sync without fencing', 'partition', 'ffff', '4'],
   ['CRAQ', 'crash', 'pppp'],
   ['multi-leader LWW', 'partition', 'fffp'],
   ['multi-leader LWW pinned', 'skew', 'ffpp'],
