@@ -114,7 +114,7 @@ function timesOfFailure(
   shown: PlannedScenario,
   { followUp = {}, reasons, steadiness }: Result,
 ): PlannedScenario | undefined {
-  const { continuedTo_s, heldUntil_s, extendedFrom_s, moved } = followUp;
+  const { continuedTo_s, heldUntil_s, extendedFrom_s, moved, leader } = followUp;
   if (
     continuedTo_s &&
     steadiness.kind !== 'growing' &&
@@ -122,7 +122,9 @@ function timesOfFailure(
   )
     return laterPeriod(shown, Math.round(continuedTo_s * SECOND));
   const { isChosen, forced } = shown.plan ?? {};
-  return isChosen || forced || heldUntil_s !== undefined || extendedFrom_s || moved ? shown : undefined;
+  return isChosen || forced || heldUntil_s !== undefined || extendedFrom_s || moved || leader
+    ? shown
+    : undefined;
 }
 
 /** Runs at other times may check fewer expectations than the result lists. */
