@@ -259,7 +259,18 @@ export function* confirm(
 
 export function* confirmedMiss(suspect: Trial, inquiry: Inquiry): Procedure<Trial | undefined> {
   const fresh = isSuspected(suspect) ? yield* confirm(suspect, inquiry) : undefined;
-  return fresh && isMissed(fresh) ? fresh : undefined;
+  return fresh && isMissed(fresh) && !isOpenByEpisode(fresh) ? fresh : undefined;
+}
+
+/** Whether a few runs have had a rare episode by chance, and leave a bound open. Its forced runs will decide that bound. */
+function isOpenByEpisode(trial: Trial): boolean {
+  const { runs } = trial.evaluator;
+  const seen = Map.groupBy(
+    runs.flatMap(({ implied = [] }) => implied.filter((each) => each.seen > 0)),
+    ({ group, name }) => `${group} ${name}`,
+  );
+  const isRare = seen.values().some(({ length }) => 2 * length < runs.length);
+  return isRare && trial.scenario.plan?.forced === undefined && missesOf(trial).verdict !== 'fail';
 }
 
 /** The scenario with only these expectations. Observed rules stay, because they excuse their violations. */

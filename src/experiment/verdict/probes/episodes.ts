@@ -9,7 +9,6 @@ import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { isIdle } from '../../../analysis/run-record.js';
 import { greatest } from '../../../kernel/collect.js';
 import { listed } from '../../../kernel/text.js';
-import { SECOND } from '../../../kernel/time.js';
 import { continuing } from '../../run/earlier-runs.js';
 import { slowestWorkOf } from '../../run/milestones.js';
 import { seedsOf } from '../../run/simulate.js';
@@ -42,26 +41,9 @@ import { reportOf } from './episodes/report.js';
 import { type Findings, firmReasonsOf, missedIn, type Probe, withFacts } from './findings.js';
 
 export const rareEpisodes: Probe = {
-  applies: (measured) => isOfLongRun(measured) && measured.evaluator.runs.some(({ implied }) => implied),
-  *run(found, inquiry) {
-    const own = withoutTimers(found);
-    return episodesIn(found.measured).some(({ rate }) => rate.high > 0)
-      ? yield* testEpisodes(own, inquiry)
-      : own;
-  },
+  applies: (measured) => isOfLongRun(measured) && episodesIn(measured).some(({ rate }) => rate.high > 0),
+  run: testEpisodes,
 };
-
-/** A timer that belongs to an episode does not count as out of reach. */
-function withoutTimers(found: Findings): Findings {
-  const { notReached = [], ...facts } = found.followUp;
-  const timers = found.measured.evaluator.runs.flatMap(({ implied = [] }) =>
-    implied.flatMap(({ timer }) => timer ?? []),
-  );
-  const others = notReached.filter(
-    ({ kind, at_s }) => kind !== 'timer' || timers.every((each) => each / SECOND !== at_s),
-  );
-  return { ...found, followUp: { ...facts, ...(others.length > 0 && { notReached: others }) } };
-}
 
 /** What the forced runs of an episode have left open, if the budget ended before the system had recovered. */
 type Outcome = Tested & { readonly isCutShort: boolean };

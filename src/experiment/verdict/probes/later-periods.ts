@@ -209,7 +209,7 @@ function needsAfter(measured: Trial, last: Trial, pending: readonly Reason[], re
       }),
     ),
     ...timersOf(scenario)
-      .filter(({ at }) => at > duration - length / 2)
+      .filter(({ at }) => at > duration - length / 2 && !isOfEpisode(at, measured))
       .map(
         ({ name, at }): Need => ({
           end: around(at),
@@ -238,6 +238,10 @@ const untilReturned = (trial: Trial, length: Duration): Need[] =>
     const reason = { kind: 'deferred work', group, delay_s: delay / SECOND, needs_s } as const;
     return [{ end: first, reason }, { end }];
   });
+
+/** Whether the expiry of a timer is an episode, which a later probe forces. */
+const isOfEpisode = (length: Duration, { evaluator }: Trial): boolean =>
+  evaluator.runs[0]!.implied?.some(({ timer }) => timer === length) === true;
 
 /** Whether a queue keeps growing, even one that the expectations leave aside. */
 const hasBacklog = ({ evaluator: { steadiness } }: Trial): boolean =>
