@@ -88,7 +88,8 @@ export function lateFailureText({
   episodes = [],
 }: FollowUp = {}): string | undefined {
   const episode = decidingEpisode({ episodes });
-  if (episode) return `${rareText(episode)}. These runs force that`;
+  if (episode)
+    return `${rareText(episode)}. ${episode.name === 'collapse' ? 'In these runs, a pause builds up that queue' : 'These runs force that'}`;
   if (longerDay?.isMissed)
     return `the expectations hold only in the compressed day. A backlog builds up at the peak and grows with the length of the day, as a day of ${timeText(longerDay.day_s)} has shown`;
   if (leader)

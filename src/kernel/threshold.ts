@@ -7,11 +7,12 @@ export type Trip =
   | { readonly kind: 'in a row'; readonly count: number }
   /** This many attempts fail, each at most `within` after the one before. */
   | { readonly kind: 'chain'; readonly count: number; readonly within: Duration }
-  /** A sliding window of at least `min` attempts has this share of failures. */
+  /** A sliding window of at least `min` attempts has this share of failures or, if it `isStrict`, more. */
   | {
       readonly kind: 'sliding';
       readonly share: number;
       readonly min: number;
+      readonly isStrict: boolean;
       readonly last: number;
       readonly within: Duration;
     }
@@ -30,6 +31,12 @@ export interface Threshold {
   readonly trip: Trip;
   /** How long the callee is not used after a trip. */
   readonly lasts: Duration;
+  /** Set if a call to this group counts as a failure once it has taken so long. */
+  readonly timeout?: { readonly callee: string; readonly after: Duration } | undefined;
   /** Set if that time begins anew when more than `tolerated` of `count` trial attempts fail. */
   readonly trials?: { readonly count: number; readonly tolerated: number };
 }
+
+/** The failures that trip a sliding window of this many attempts. */
+export const failuresToTrip = (share: number, attempts: number, isStrict: boolean): number =>
+  isStrict ? Math.floor(share * attempts) + 1 : Math.ceil(share * attempts);

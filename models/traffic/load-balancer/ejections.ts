@@ -8,8 +8,9 @@ import type { Ctx, Server } from './types.js';
 const episodes = new WeakMap<Server, Episode>();
 
 export function episodeOf(server: Server, ctx: Ctx, force: () => boolean): Episode {
-  const name = `ejection of a node of ${ctx.groupName(server.id)}`;
-  const episode = ctx.episode({ name, force, threshold: thresholdOf(ctx) });
+  const callee = ctx.groupName(server.id);
+  const threshold = { ...thresholdOf(ctx), timeout: { callee, after: ctx.params.timeout } };
+  const episode = ctx.episode({ name: `ejection of a node of ${callee}`, force, threshold });
   episodes.set(server, episode);
   return episode;
 }

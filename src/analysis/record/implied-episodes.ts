@@ -2,6 +2,7 @@
 
 import type { Threshold } from '../../kernel/threshold.js';
 import type { Duration } from '../../kernel/time.js';
+import type { Histogram } from '../metrics/histogram.js';
 import type { CellKind } from './track.js';
 
 export interface EpisodeCounts {
@@ -23,6 +24,8 @@ export interface ImpliedEpisode extends Readonly<EpisodeCounts> {
   readonly units: number;
   /** The longest length that the mechanism has stated for an occurrence, or 0. */
   readonly longest: Duration;
+  /** If no attempt has failed, the latencies of the calls whose timeout would count as a failure. */
+  readonly latencies?: Histogram;
   readonly threshold?: Threshold | undefined;
   readonly timer?: Duration | undefined;
 }

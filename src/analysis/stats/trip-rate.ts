@@ -7,7 +7,7 @@
 
 import { sumOf } from '../../kernel/collect.js';
 import { exp, expm1, gammaP, gammaQ, lgamma, log, log1p, pow } from '../../kernel/math.js';
-import type { Threshold, Trip } from '../../kernel/threshold.js';
+import { failuresToTrip, type Threshold, type Trip } from '../../kernel/threshold.js';
 import type { Duration } from '../../kernel/time.js';
 import type { EpisodeCounts } from '../record/implied-episodes.js';
 import type { Interval } from './interval.js';
@@ -70,9 +70,9 @@ function chanceOfTrip(trip: Trip, { attempts, failures, peaks }: EpisodeCounts, 
     );
 }
 
-/** A share that rests on `count` events. */
+/** A share that rests on `count` events. Less than one event stands for an extrapolation. */
 const shifted = (share: number, count: number, errors: number): number =>
-  Math.min(1, share * exp((errors * Math.sqrt(1 - share)) / Math.sqrt(count)));
+  Math.min(1, share * exp((errors * Math.sqrt(1 - share)) / Math.sqrt(Math.max(1, count))));
 
 interface Level {
   readonly lacking: number;
@@ -133,8 +133,10 @@ function chanceOf(trip: Trip, share: number, pace: number, lacking: number): num
       return share * Math.max(1 - going, 1 / trip.count) * pow(going, trip.count - lacking - 1);
     }
     case 'sliding':
-      return overSizes(pace * trip.within, trip.min, trip.last, (size) => {
-        const needed = Math.max(1, Math.ceil(trip.share * size) - lacking);
+      return overSizes(pace * trip.within, trip.min - 1, trip.last - 1, (others) => {
+        const size = others + 1;
+        const needed = Math.max(1, failuresToTrip(trip.share, size, trip.isStrict) - lacking);
+        if (needed > size) return 0;
         const excess = needed / size - share;
         return excess > 0 ? excess * exactly(needed, size, share) : 1 / size;
       });

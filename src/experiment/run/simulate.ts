@@ -61,6 +61,7 @@ import { engineOf, soleRefusalOf } from './simulate/engine.js';
 import { awaitErasure, type WatchedDeletes, watchDeletes, withDeletes } from './simulate/erasure.js';
 import { withFinalReads } from './simulate/final-reads.js';
 import { stopIfHopeless } from './simulate/hopeless-runs.js';
+import { impliedIn } from './simulate/implied.js';
 import { momentsOf } from './simulate/moments.js';
 import { excerptOf, type Needs, needsHistory, needsOf } from './simulate/needs.js';
 import { preparationOf } from './simulate/preparation.js';
@@ -336,7 +337,7 @@ export class Run {
           ...evennessOf(meter, scenario),
         }));
     meters.push(...pods.flatMap((each) => each.resource ?? []));
-    const implied = this.oneWindow ? [] : world.episodes.read(period);
+    const implied = this.oneWindow ? [] : impliedIn(world, timeSeries, period);
     const record: RunRecord = {
       seed: this.options.seed,
       engine: this.engine,

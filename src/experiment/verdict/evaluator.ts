@@ -40,6 +40,7 @@ import { overWholePeriods } from './bounds/schedules.js';
 import { ceilingOf, seedsWithin, shareOfFloor, workOf } from './budget.js';
 import { FLOOR, RUN_OVERHEAD, SEEDS } from './constants.js';
 import { choicesIn, doubtAbout, growsWith } from './hazards/index.js';
+import { isOpenByEpisode } from './open-by-episode.js';
 import { goodputOf, totalOf } from './statistics/goodput.js';
 import { createShares, isSteady } from './statistics/shares.js';
 import { metricsOf } from './statistics/statistics.js';
@@ -390,8 +391,12 @@ function runsWanted(
   if (bounds.length === 0 || done >= most) return done;
   // A growing backlog fails the scenario whatever the bounds say. One run of a stable queue can look like that.
   if (steadiness.kind === 'growing') return steadiness.backlog.isCertain ? done : Math.max(2, done);
+  const isForced = (bound: Expectation) =>
+    done >= Math.min(floor, affordable) && isOpenByEpisode(scenario, runs, scenario.expect.indexOf(bound));
+  if (bounds.every(isForced)) return done;
   const findings = new Map(
     bounds
+      .filter((each) => !isForced(each))
       .map(
         (each) => [each, find(each, bySeedOf(runs, 'evaluations', scenario.expect.indexOf(each)))] as const,
       )

@@ -13,6 +13,7 @@ import { ALLOWANCE, FLOOR, GROWTH, LENGTHENINGS_MAX, SEEDS } from './constants.j
 import { bySeedOf } from './evaluator.js';
 import { isAboutLater, isAwaited, isFailure } from './reasons.js';
 import {
+  awaitsEpisode,
   durationFor,
   type Inquiry,
   isComplete,
@@ -33,7 +34,7 @@ export function* sample(first: Trial, inquiry: Inquiry, mayLengthen: boolean): P
       ? yield* repeated(first, first.scenario, inquiry)
       : first;
   let trial = full;
-  for (let i = 0; mayLengthen && i < LENGTHENINGS_MAX; i++) {
+  for (let i = 0; mayLengthen && i < LENGTHENINGS_MAX && !awaitsEpisode(trial); i++) {
     const { scenario, evaluator } = trial;
     const duration = durationToDecide(reasonsOf(trial, inquiry), trial);
     const workLeft = Math.min(inquiry.workLeft, sampleWork / ALLOWANCE.sample);

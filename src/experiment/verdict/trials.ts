@@ -33,6 +33,7 @@ import { ceilingOf, seedsWithin, workOf } from './budget.js';
 import { ALLOWANCE, FRESH_FROM, SEEDS } from './constants.js';
 import { createEvaluator, type Evaluator, type EvaluatorOptions } from './evaluator.js';
 import { type Course, isExplained, unsettledReasons } from './hazards/index.js';
+import { isOpenByEpisode } from './open-by-episode.js';
 import { type Outcome, outcomeOf, outcomeOfPeriod, verdictOfReason } from './reasons.js';
 
 /** The driver passes the runs of these seeds to the collector, until it has as many as it wants. */
@@ -259,19 +260,15 @@ export function* confirm(
 
 export function* confirmedMiss(suspect: Trial, inquiry: Inquiry): Procedure<Trial | undefined> {
   const fresh = isSuspected(suspect) ? yield* confirm(suspect, inquiry) : undefined;
-  return fresh && isMissed(fresh) && !isOpenByEpisode(fresh) ? fresh : undefined;
+  const isLeftToEpisode = fresh && missesOf(fresh).verdict !== 'fail' && awaitsEpisode(fresh);
+  return fresh && isMissed(fresh) && !isLeftToEpisode ? fresh : undefined;
 }
 
-/** Whether a few runs have had a rare episode by chance, and leave a bound open. Its forced runs will decide that bound. */
-function isOpenByEpisode(trial: Trial): boolean {
-  const { runs } = trial.evaluator;
-  const seen = Map.groupBy(
-    runs.flatMap(({ implied = [] }) => implied.filter((each) => each.seen > 0)),
-    ({ group, name }) => `${group} ${name}`,
-  );
-  const isRare = seen.values().some(({ length }) => 2 * length < runs.length);
-  return isRare && trial.scenario.plan?.forced === undefined && missesOf(trial).verdict !== 'fail';
-}
+/** Whether a bound is open because of a rare episode, which has yet to be forced. */
+export const awaitsEpisode = ({ scenario, evaluator }: Trial): boolean =>
+  evaluator
+    .expectations()
+    .some(({ verdict }, i) => verdict === 'inconclusive' && isOpenByEpisode(scenario, evaluator.runs, i));
 
 /** The scenario with only these expectations. Observed rules stay, because they excuse their violations. */
 export const checking = (scenario: PlannedScenario, expect: readonly Expectation[]): PlannedScenario => ({

@@ -31,6 +31,7 @@ import { guardReasons, isAwaited, isFailure, type Outcome, verdictOfReason } fro
 import { repeated, sample } from './sample.js';
 import { chooseTimes, hasOpenTimes } from './times/horizon.js';
 import {
+  awaitsEpisode,
   costOf,
   type Inquiry,
   isComplete,
@@ -144,7 +145,8 @@ function* examine(first: Trial, inquiry: Inquiry): Procedure<Conclusion> {
   const isBelowFloor = ({ evaluator: { runs, floor } }: Trial) => !inquiry.isScreening && runs.length < floor;
   const hasFailed = (found: Findings) => firmReasonsOf(found, inquiry).some(isFailure);
   const sampled = yield* sample(first, inquiry, first.scenario.timing!.isContinued);
-  const probes = PROBES.filter(({ applies }) => applies(sampled));
+  const order = new Set(awaitsEpisode(sampled) ? [rareEpisodes, ...PROBES] : PROBES);
+  const probes = [...order].filter(({ applies }) => applies(sampled));
   const results = sampled.evaluator.expectations().filter(isAwaited);
   let found: Findings = { measured: sampled, followUp: {}, results };
   if (hasFailed(found) || !isComplete(sampled))

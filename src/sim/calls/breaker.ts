@@ -110,7 +110,11 @@ interface BreakerPort {
   readonly episode: DeclareEpisode;
 }
 
-export function createBreaker(data: BreakerData, port?: BreakerPort): Breaker | undefined {
+export function createBreaker(
+  data: BreakerData,
+  port?: BreakerPort,
+  timeout = Infinity,
+): Breaker | undefined {
   if (data.kind === 'none') return undefined;
   const window = createWindow(data);
   let state: 'closed' | 'open' | 'half-open' = 'closed';
@@ -141,7 +145,7 @@ export function createBreaker(data: BreakerData, port?: BreakerPort): Breaker | 
     enter('open', port!.now());
     return true;
   };
-  const trips = port && new Trips(data, window, `open breaker to ${port.group}`, port.episode, force);
+  const trips = port && new Trips(data, window, port, timeout, force);
   const update = (now: Instant): void => {
     if (state === 'open' && now - opened >= data.open) enter('half-open', now);
   };

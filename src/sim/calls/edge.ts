@@ -172,7 +172,7 @@ export class Edge {
     else this.pace = pace.kind === 'none' ? undefined : new Pace(pace, port.now);
     const waitsForProbes = policy.breaker.kind !== 'none' && policy.breaker.wait === true;
     this.hasGates = waitsForProbes || this.pace !== undefined || this.balancer.isDown !== undefined;
-    this.breaker = createBreaker(policy.breaker, port);
+    this.breaker = createBreaker(policy.breaker, port, policy.timeout);
     this.budget = createBudget(policy.budget, port.retryAllowance);
     this.hedge = createHedge(policy.hedge);
     this.keyPools =

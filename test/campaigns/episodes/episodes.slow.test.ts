@@ -43,7 +43,7 @@ function compared(index: number) {
   const system = systemOf(index);
   const usual = usualOf(system);
   const bound = usual - ALLOWED[index % ALLOWED.length]! * system.loss;
-  const direct = summaryOf(system, EPISODES * PERIOD, 'direct');
+  const direct = summaryOf(system, EPISODES * PERIOD, `direct-${index}`);
   const truth = direct.evaluations[0]!.value!;
   const every_s = (EPISODES * PERIOD) / system.rate / direct.implied![0]!.seen;
   const decision = decided(scenarioOf(system, bound));

@@ -5,7 +5,7 @@
  * statistic that misses its bound gets its long-run value.
  */
 
-import type { Stock } from '../../../analysis/record/stocks.js';
+import { PROJECTION_HORIZON, type Stock } from '../../../analysis/record/stocks.js';
 import type { FollowUp } from '../../../analysis/results/follow-up.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import { roundUp } from '../../../analysis/stats/round-up.js';
@@ -154,7 +154,7 @@ function* weighed(
   return open.length === 0 ? own : { ...own, end: { shown: found.measured, reasons } };
 }
 
-/** The scheduled operations and the regular arrivals that have not begun by `end`, with the paths of their periods. */
+/** The scheduled operations and the arrivals that have not begun by `end`, with the paths of their periods. */
 const jobsAfter = (end: Instant, scenario: Scenario): Job[] => [
   ...schedulesAfter(end, scenario).map((job) => ({
     name: `${job.operation} of ${job.group}`,
@@ -166,10 +166,20 @@ const jobsAfter = (end: Instant, scenario: Scenario): Job[] => [
   ...scenario.clients.flatMap((group) => {
     const { name, from, arrivals } = group;
     const regular = arrivals.kind === 'batches' ? arrivals.of : arrivals;
-    if (regular.kind !== 'constant' || from > 0 || endOf(group, scenario) < Infinity) return [];
+    if (
+      (regular.kind !== 'constant' && regular.kind !== 'poisson') ||
+      from > 0 ||
+      endOf(group, scenario) < Infinity
+    )
+      return [];
     const period = Math.round(SECOND / regular.rate);
     const path = `clients.${name}.arrivals`;
-    return period >= end
+    // A run may pass the mean time between random arrivals without having one.
+    const isDistant =
+      regular.kind === 'constant'
+        ? period >= end
+        : period >= scenario.duration && period <= PROJECTION_HORIZON;
+    return isDistant
       ? { name: `arrivals of ${name}`, group: name, operation: 'next arrival', path, period }
       : [];
   }),

@@ -240,7 +240,7 @@ const untilReturned = (trial: Trial, length: Duration): Need[] =>
   });
 
 /** Whether the expiry of a timer is an episode, which a later probe forces. */
-const isOfEpisode = (length: Duration, { evaluator }: Trial): boolean =>
+const isOfEpisode = (length: Duration | Instant, { evaluator }: Trial): boolean =>
   evaluator.runs[0]!.implied?.some(({ timer }) => timer === length) === true;
 
 /** Whether a queue keeps growing, even one that the expectations leave aside. */

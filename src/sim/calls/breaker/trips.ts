@@ -1,17 +1,24 @@
 /** Declares that a breaker may open by chance, and reports how close its failures come to that. */
 
 import type { Trip } from '../../../kernel/threshold.js';
-import type { Instant } from '../../../kernel/time.js';
+import type { Duration, Instant } from '../../../kernel/time.js';
 import type { DeclareEpisode, Episode } from '../../../model/episode.js';
 import type { Breaker } from '../../../model/policy.js';
-import { callsMin, type Window } from './windows.js';
+import { callsMin, isStrict, type Window } from './windows.js';
 
 type Settings = Exclude<Breaker, { readonly kind: 'none' }>;
 
 const tripOf = (data: Settings): Trip =>
   data.kind === 'failures'
     ? { kind: 'in a row', count: data.inRow }
-    : { kind: 'sliding', share: data.share, min: callsMin(data), last: data.last, within: data.within };
+    : {
+        kind: 'sliding',
+        share: data.share,
+        min: callsMin(data),
+        isStrict: isStrict(data),
+        last: data.last,
+        within: data.within,
+      };
 
 export class Trips {
   private readonly episode: Episode;
@@ -26,13 +33,15 @@ export class Trips {
   constructor(
     data: Settings,
     private readonly window: Window,
-    name: string,
-    declare: DeclareEpisode,
+    { group, episode: declare }: { readonly group: string; readonly episode: DeclareEpisode },
+    timeout: Duration,
     force: () => boolean,
   ) {
     const trials = { count: data.probes, tolerated: Math.floor((data.tolerate ?? 0) * data.probes) };
     this.trip = tripOf(data);
-    this.episode = declare({ name, force, threshold: { trip: this.trip, lasts: data.open, trials } });
+    const after = Math.min(data.slow, data.timeouts ? timeout : Infinity);
+    const threshold = { trip: this.trip, lasts: data.open, trials, timeout: { callee: group, after } };
+    this.episode = declare({ name: `open breaker to ${group}`, force, threshold });
   }
 
   /** The window of the closed breaker has counted an attempt. */

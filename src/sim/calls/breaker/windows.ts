@@ -3,6 +3,7 @@
  *
  * The `rolling` window reproduces the measured behaviour of opossum, and the `sampled` window that of cockatiel.
  */
+import { failuresToTrip } from '../../../kernel/threshold.js';
 import { type Instant, SECOND } from '../../../kernel/time.js';
 import type { Breaker } from '../../../model/policy.js';
 
@@ -65,10 +66,13 @@ function inRow(most: number): Window {
   };
 }
 
-const lackingIn = (share: number, min: number, calls: number, failures: number): number =>
-  Math.ceil(share * Math.max(min, calls)) - failures;
+const lackingIn = (data: Share, calls: number, failures: number): number =>
+  failuresToTrip(data.share, Math.max(data.min, calls), isStrict(data)) - failures;
 
-function recent({ share, last, within, min, window }: Share): Window {
+export const isStrict = ({ window = 'exact' }: Pick<Share, 'window'>): boolean => window !== 'exact';
+
+function recent(data: Share): Window {
+  const { share, last, within, min, window } = data;
   let seen: { readonly ok: boolean; readonly at: Instant }[] = [];
   let head = 0;
   let failed = 0;
@@ -92,12 +96,13 @@ function recent({ share, last, within, min, window }: Share): Window {
       failed = 0;
     },
     calls: () => seen.length - head,
-    lacking: () => lackingIn(share, min, seen.length - head, failed),
+    lacking: () => lackingIn(data, seen.length - head, failed),
   };
 }
 
 /** A rolling window of time buckets. Calls, even rejected ones, are counted on arrival. Closing the breaker keeps the counts. */
-function rolling({ share, within, min, buckets = 10 }: Share): Window {
+function rolling(data: Share): Window {
+  const { share, within, min, buckets = 10 } = data;
   const counts = new Buckets(buckets);
   let current = 0;
   const count = (now: Instant, calls: number, failures: number): void => {
@@ -116,7 +121,7 @@ function rolling({ share, within, min, buckets = 10 }: Share): Window {
     },
     clear() {},
     calls: () => counts.calls,
-    lacking: () => lackingIn(share, min, counts.calls, counts.failures),
+    lacking: () => lackingIn(data, counts.calls, counts.failures),
   };
 }
 
@@ -124,7 +129,8 @@ function rolling({ share, within, min, buckets = 10 }: Share): Window {
  * A window of time buckets, each up to a second long. The window advances only when a call ends, and then by at most
  * one bucket. Counts therefore do not expire while the caller is idle.
  */
-function sampled({ share, within, min }: Share): Window {
+function sampled(data: Share): Window {
+  const { share, within, min } = data;
   const buckets = Math.max(SAMPLED_BUCKETS_MIN, Math.ceil(within / SECOND));
   let counts = new Buckets(buckets);
   let began = -Infinity;
@@ -142,7 +148,7 @@ function sampled({ share, within, min }: Share): Window {
       began = -Infinity;
     },
     calls: () => counts.calls,
-    lacking: () => lackingIn(share, min, counts.calls, counts.failures),
+    lacking: () => lackingIn(data, counts.calls, counts.failures),
   };
 }
 

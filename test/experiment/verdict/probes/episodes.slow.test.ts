@@ -151,3 +151,22 @@ test('a backlog that outlasts the budget leaves the verdict open, and the result
     [{ kind: 'rare episode', durationNeeded_s: expect.any(Number) }],
   ]);
 });
+
+test('one timeout from the tail of the latencies ejects a server of nginx', () => {
+  const text = `
+nodes:
+  lb: { model: nginx, params: { upstream: api, timeout: 1s } }
+  api: { model: service, count: 2, params: { cores: 1, operations: [ compute 5ms, "wait lognormal(p50=20ms, p99=120ms)" ] } }
+clients:
+  users: { target: lb, arrivals: poisson(300/s) }`;
+  const verdicts = ['1s', '60s'].map(
+    (timeout) => verdictOf(text, WINDOWED, { 'nodes.lb.params.timeout': timeout, duration: '62s' }).verdict,
+  );
+  expect(verdicts).toEqual(['fail', 'pass']);
+});
+
+test('a client group with rare random arrivals is tested', () => {
+  const text = `${OPERATION.replace('99.9995%, export: 0.0005%', '100%')}
+  finance: { target: api, arrivals: poisson(3/d), operations: { export: 100% } }`;
+  expect(verdictOf(text, WINDOWED).verdict).toBe('fail');
+});

@@ -1,10 +1,13 @@
 /** The episodes that the runs of an undisturbed system imply, with their rates. */
 
+import { createHistogram, mergeHistogram } from '../../../../analysis/metrics/histogram.js';
 import { EPISODE_COUNTS, type ImpliedEpisode } from '../../../../analysis/record/implied-episodes.js';
 import { PROJECTION_HORIZON } from '../../../../analysis/record/stocks.js';
 import { merged } from '../../../../analysis/record/track.js';
 import type { Reason } from '../../../../analysis/results/reason.js';
+import { mean } from '../../../../analysis/stats/interval.js';
 import { roundUp } from '../../../../analysis/stats/round-up.js';
+import { tailShare } from '../../../../analysis/stats/tail-share.js';
 import { type Estimate, tripRate } from '../../../../analysis/stats/trip-rate.js';
 import type { Threshold } from '../../../../kernel/threshold.js';
 import { type Duration, SECOND } from '../../../../kernel/time.js';
@@ -48,12 +51,26 @@ export function episodesIn(calm: Trial): Rated[] {
   }).sort((a, b) => b.rate.value - a.rate.value);
 }
 
-/** An episode causes failures of its own, as at the nodes that remain. So only the runs without it count, if most are. */
+/**
+ * An episode causes failures of its own, as at the nodes that remain, so only the runs without it count if there are any.
+ * If it is frequent, those are the lucky ones, and its occurrences give the better rate.
+ */
 function tripsIn(all: readonly ImpliedEpisode[], threshold: Threshold, calm: Trial): Estimate {
   const quiet = all.filter(({ seen }) => seen === 0);
-  const counted = 2 * quiet.length > all.length ? quiet : all;
+  const counted = quiet.length > 0 ? quiet : all;
   const units = Math.max(1, ...all.map((each) => each.units));
-  return tripRate(threshold, merged(EPISODE_COUNTS, counted), units, counted.length * lengthOf(calm));
+  const counts = merged(EPISODE_COUNTS, counted);
+  counts.failures ||= counts.attempts * timeoutsIn(counted, threshold);
+  const { value, low, high } = tripRate(threshold, counts, units, counted.length * lengthOf(calm));
+  const observed = 2 * quiet.length > all.length ? 0 : mean(all.map(({ seen }) => seen)) / lengthOf(calm);
+  return { value: Math.max(value, observed), low, high: Math.max(high, observed) };
+}
+
+/** The share of the attempts that time out, if none has. */
+function timeoutsIn(all: readonly ImpliedEpisode[], { timeout }: Threshold): number {
+  const pooled = createHistogram();
+  for (const { latencies } of all) if (latencies) mergeHistogram(pooled, latencies);
+  return timeout && timeout.after < Infinity ? tailShare(pooled, timeout.after) : 0;
 }
 
 /** Those that may come within the life of a system, but that its runs do not sample. */
