@@ -56,8 +56,9 @@ test.each([1, 2, 3])(
     const bounds = [
       `mean(db.messages) > ${messages - 0.5}`,
       `mean(db.messages) < ${messages + 0.5}`,
-      'p50(app) > 4.9ms',
-      'p50(app) < 5.1ms',
+      // The primary first spends its service time of 0.1 ms.
+      'p50(app) > 5ms',
+      'p50(app) < 5.2ms',
     ];
     const settings = { protocol: `PBFT f=${f}`, duration: '2s', expect: JSON.stringify(bounds) };
     expect(evaluated(textOf('consensus/byzantine-cost.yaml'), settings).verdicts).toEqual(
