@@ -45,6 +45,7 @@ export interface RunSummary
     | 'violations'
     | 'prepared'
     | 'deployments'
+    | 'deferred'
     | 'misfits'
     | 'pods'
     | 'implied'
@@ -146,6 +147,7 @@ export function summarise(
     ...(record.sqlErrors && { sqlErrors: record.sqlErrors }),
     ...(record.prepared && { prepared: record.prepared }),
     ...(record.deployments && { deployments: record.deployments }),
+    ...(record.deferred && { deferred: record.deferred }),
     ...(record.misfits && { misfits: record.misfits }),
     ...(record.pods && { pods: record.pods }),
     ...(record.implied && { implied: record.implied }),
