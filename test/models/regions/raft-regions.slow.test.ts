@@ -5,6 +5,8 @@ import { distinct, run } from '../../sim/places/support.js';
 
 const FILE = readFileSync('scenarios/regions/raft-regions.yaml', 'utf8').replace(/^sweep:[\s\S]*/m, '');
 const CLIENT_RTT_MS = 1;
+/** The default time that the leader spends on a request. */
+const SERVICE_MS = 0.1;
 
 test.each([
   ['virginia', 1],
@@ -16,6 +18,6 @@ test.each([
   const writes = operations.filter(({ at }) => at > 3000 && at < 7500);
   expect(writes.length).toBeGreaterThan(100);
   expect(distinct(writes.map(({ node, latency }) => `${node} ${latency}`))).toEqual([
-    `db/1 ${CLIENT_RTT_MS + rttMs}`,
+    `db/1 ${CLIENT_RTT_MS + rttMs + SERVICE_MS}`,
   ]);
 });
