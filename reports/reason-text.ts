@@ -102,7 +102,7 @@ export function huntReasonText(reason: HuntReason): string {
     case 'failure':
       return `${reason.signature}: ${seedList(reason.seeds)}`;
     case 'regression':
-      return `${reason.file}: ${firstReasonText(reason) ?? 'did not pass'}`;
+      return `${reason.file}: ${pastFailureText(reason) ?? 'did not pass'}`;
     case 'never reached':
       return `never reached: ${reason.condition}`;
     case 'interrupted':
@@ -117,6 +117,14 @@ export function huntReasonText(reason: HuntReason): string {
       return `${reason.operation} never succeeded (with seed ${reason.seed}: ${reason.error})`;
   }
 }
+
+/** Why a past failure does not pass, if it does not. */
+export const pastFailureText = (
+  past: Pick<Extract<HuntReason, { kind: 'regression' }>, 'reasons' | 'recurrence'>,
+): string | undefined =>
+  past.recurrence
+    ? `the file passes, but ${past.recurrence.signature} still fails with other times: ${past.recurrence.explanation}`
+    : firstReasonText(past);
 
 /** The most important reason of a result, if it has any. */
 export const firstReasonText = ({ reasons }: { readonly reasons: readonly Reason[] }): string | undefined =>

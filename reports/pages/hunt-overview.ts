@@ -72,6 +72,9 @@ export function huntOverview(result: HuntResult): Overview {
     ...(first?.minimal?.chain.length ? { charts: [] } : {}),
     steps: [
       ...(first?.minimal ? [command('Replay', first.minimal.replay)] : []),
+      ...regressions.flatMap(({ recurrence }) =>
+        recurrence?.replay ? command('Replay', recurrence.replay) : [],
+      ),
       ...advice,
       ...furtherRemarks(result),
     ],

@@ -2,7 +2,7 @@
 import { conditionName, formatCount, formatRatio } from '../../src/analysis/format.js';
 import type { ConditionCoverage, HuntResult } from '../../src/analysis/results/hunt.js';
 import { firstFew } from '../../src/kernel/text.js';
-import { firstReasonText } from '../reason-text.js';
+import { pastFailureText } from '../reason-text.js';
 import { hitText, lengthsText, lengthText, seedList, unchecked } from './hunt-text.js';
 import { type Block, type Cell, capped, left, only, paragraph, right, table, verdictCell } from './page.js';
 
@@ -80,11 +80,7 @@ export function faultBlocks(result: HuntResult): Block[] {
 }
 
 export function regressionBlocks({ regressions }: HuntResult): Block[] {
-  const rows = regressions.map(({ file, verdict, reasons }) => [
-    file,
-    verdictCell(verdict),
-    firstReasonText({ reasons }) ?? '',
-  ]);
+  const rows = regressions.map((past) => [past.file, verdictCell(past.verdict), pastFailureText(past) ?? '']);
   return capped(table(['Past failure', 'Verdict', 'Reason'], rows), ROWS_MAX);
 }
 

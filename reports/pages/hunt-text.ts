@@ -3,6 +3,7 @@
 import { conditionName, formatCount, formatDuration, formatRatio } from '../../src/analysis/format.js';
 import type { CaseSize, FailureGroup, HuntResult, Minimal } from '../../src/analysis/results/hunt.js';
 import { DISK_EVENTS } from '../../src/analysis/run-record.js';
+import { sumOf } from '../../src/kernel/collect.js';
 import { listed } from '../charts/text.js';
 import { sqlErrorTexts } from '../sql-error-text.js';
 import { uncontrolledTexts } from '../uncontrolled-text.js';
@@ -227,9 +228,10 @@ export function regressionsText({ regressions }: Pick<HuntResult, 'regressions'>
   const bad = regressions.filter(({ verdict }) => verdict !== 'pass').length;
   const all = formatCount(regressions.length, 'past failure');
   const replayed = `Replayed ${all}; ${bad === 0 ? 'all passed' : `${formatCount(bad)} did not pass`}`;
-  const versions = regressions.flatMap(({ verdict, recordedBy }) => (verdict === 'pass' && recordedBy) || []);
-  if (versions.length === 0) return replayed;
-  return `${replayed}. Foretell ${listed([...new Set(versions)])} recorded ${formatCount(versions.length)} of those that passed. Runs differ between versions, so such a pass does not show that the failure is fixed`;
+  const nearby = sumOf(regressions, (each) => each.nearby ?? 0);
+  return nearby === 0
+    ? replayed
+    : `${replayed}. This includes ${formatCount(nearby, 'nearby case')}, with other times and deliveries`;
 }
 
 /** Runs without a verdict, by cause. */

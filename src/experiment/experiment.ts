@@ -87,8 +87,12 @@ export interface Collector {
   readonly finished: number;
   /** Returns the verdict and the metrics of the runs so far, without repeating any run. */
   result(): Result;
-  /** Returns the result of the runs so far, without testing any cause. At least one run must have finished. */
-  conclude(): Experiment;
+  /**
+   * Returns the result of the runs so far, without testing any cause. At least one run must have finished.
+   *
+   * @param mayRerun whether to compare a violation with the nearest run that passes
+   */
+  conclude(mayRerun?: boolean): Experiment;
   /**
    * Like `conclude`, but also reruns variants of the scenario to find the cause of a failure, unless the runner stops.
    *
@@ -173,7 +177,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       aggregate.add(outcome.summary);
     },
     result: () => withAllExpectations(resultOf(), decision),
-    conclude: () => present(replay()),
+    conclude: (mayRerun) => present(replay(), undefined, mayRerun),
     async concludeWithCause(
       runner = createLocalRunner(version, { engine: options.engine, queue, shuffleTies }),
       requested = undefined,

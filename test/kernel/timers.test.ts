@@ -1,10 +1,10 @@
 /** Re-armed timers fire as if each reset cancelled and rescheduled them, but keep only one queue entry each. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runDetailsOf } from '../../src/host/testing/run-details.js';
 import { createKernel, type Handle, type Kernel } from '../../src/kernel/kernel.js';
 import { createFastQueue } from '../../src/kernel/queue/fast.js';
 import { createStreams } from '../../src/kernel/random.js';
+import { runDetailsOf } from '../support/run-details.js';
 
 interface Timers {
   set(timer: number, at: number): void;

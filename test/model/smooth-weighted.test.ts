@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { runDetailsOf } from '../../src/host/testing/run-details.js';
 import { type Candidate, smoothWeighted } from '../../src/model/index.js';
+import { runDetailsOf } from '../support/run-details.js';
 
 const serversOf = (count: number): Candidate[] =>
   Array.from({ length: count }, (_, index) => ({ index, weight: 1 + (index % 3), load: 0, penalty: 0 }));

@@ -32,7 +32,7 @@ test('matchers', () => {
 });
 test('a property', () => {
   expect(assertHolds(loadScenario('ok.yaml'), { runs: 3 }).runs).toBe(3);
-  expect(() => assertHolds(loadScenario('stale.yaml'), { shrinkTries: 20 })).toThrow(/path: '\d+:\d/);
+  expect(() => assertHolds(loadScenario('stale.yaml'), { shrinkTries: 20 })).toThrow(/path: '\d+'/);
 });
 test('an arbitrary', async () => {
   const plans = faultPlans(loadScenario('ok.yaml'), { faults: { min: 2, max: 3 } });

@@ -98,15 +98,12 @@ describe('a regression of another version', () => {
     expect(regressions).toMatchObject([{ verdict: 'fail', recordedBy: '0.4.0' }]);
   });
 
-  test('is not presented as fixed if it passes', () => {
+  test('passes only if the cases near it pass too', () => {
     const here = project();
     here.edit(FILE, ...FIX);
     const { status, regressions, text } = hunt(here);
     expect(status).toBe(0);
     expect(regressions).toMatchObject([{ verdict: 'pass', recordedBy: '0.4.0' }]);
-    expect(text).toMatch(/Foretell 0\.4\.0 recorded 1 of .* does not show that the failure is fixed/);
-
-    here.edit(FILE, 'foretell 0.4.0', `foretell ${version()}`);
-    expect(hunt(here).text).not.toContain('does not show');
+    expect(text).toMatch(/This includes \d+ nearby cases/);
   });
 });

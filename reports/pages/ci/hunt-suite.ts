@@ -5,7 +5,7 @@
 
 import { formatCount } from '../../../src/analysis/format.js';
 import type { FailureGroup, HuntResult } from '../../../src/analysis/results/hunt.js';
-import { huntReasonText, reasonText } from '../../reason-text.js';
+import { huntReasonText, pastFailureText, reasonText } from '../../reason-text.js';
 import { uncontrolledTexts } from '../../uncontrolled-text.js';
 import { conditionBlocks, faultBlocks, regressionBlocks } from '../hunt-tables.js';
 import {
@@ -125,11 +125,11 @@ function ofFailure(group: FailureGroup, result: HuntResult, source: string | und
 }
 
 function ofRegression(
-  { file, reasons }: Pick<HuntResult['regressions'][number], 'file' | 'reasons'>,
+  { file, reasons, recurrence }: Omit<HuntResult['regressions'][number], 'verdict'>,
   verdict: Problem['verdict'],
 ): Problem {
   const title = verdict === 'fail' ? 'a past failure has recurred' : 'a past failure is inconclusive';
-  const timeline = reasons.map(reasonText);
+  const timeline = recurrence ? [pastFailureText({ reasons, recurrence })!] : reasons.map(reasonText);
   const [message = 'did not pass'] = timeline;
-  return { verdict, title, message, timeline, replay: undefined, file, line: undefined };
+  return { verdict, title, message, timeline, replay: recurrence?.replay, file, line: undefined };
 }

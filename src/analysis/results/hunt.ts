@@ -25,7 +25,7 @@ import {
   texts,
   verdict,
 } from './definition.js';
-import { huntReasons, reasons } from './reason.js';
+import { huntReasons, reasons, recurrence } from './reason.js';
 import { sqlErrors } from './sql-errors.js';
 import { notRepeated, uncontrolled } from './uncontrolled.js';
 
@@ -217,8 +217,12 @@ export const huntResult = record('Output of foretell hunt and foretell merge.', 
       verdict,
       reasons,
       recordedBy: text(
-        'The version of Foretell that wrote the scenario file, if it is another one. A pass then does not show that the failure is fixed.',
+        'The version of Foretell that wrote the scenario file, if it is another one.',
       ).exactOptional(),
+      nearby: count(
+        'Number of cases near the file that were run, with other times and deliveries. Present if a hunt wrote the file, and its replay passed.',
+      ).exactOptional(),
+      recurrence,
     }),
   ),
   conditions: list('The coverage conditions that the models declare, sorted by group and name.', condition),

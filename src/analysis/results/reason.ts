@@ -130,13 +130,23 @@ const WORST_FIRST = 'Reasons for the verdict, worst first. Empty if the verdict 
 
 export const reasons = list(WORST_FIRST, reason);
 
+export const recurrence = record('Present if the file passes, but a case near it fails.', {
+  signature: text('The signature of the failure.'),
+  explanation: text('Why that case fails.'),
+  replay: text('The command that runs that case.').exactOptional(),
+}).exactOptional();
+
 export const huntReason = z
   .discriminatedUnion('kind', [
     worded('failure', 'Runs failed in the same way.', {
       signature: text('The signature of the failure.'),
       seeds,
     }),
-    worded('regression', 'A past failure does not pass.', { file: text('Its scenario file.'), reasons }),
+    worded('regression', 'A past failure does not pass.', {
+      file: text('Its scenario file.'),
+      reasons,
+      recurrence,
+    }),
     worded('never reached', 'No run reached a required condition.', { condition: text('The condition.') }),
     worded('interrupted', 'The hunt was stopped before all seeds had been run.', {
       done,

@@ -43,6 +43,17 @@ export function defaultSeedsOf(cases: Cases, models: Models): number {
   );
 }
 
+/** The cases near a past failure get this share of the seeds that a hunt of its file would have. */
+const NEARBY_SHARE = 1 / 10;
+
+export function nearbyCasesOf(scenario: Scenario, models: Models): number {
+  const probed = probeResultsOf([scenario], models);
+  const seeds = hasPrograms(scenario)
+    ? seedsWithin(OF_PROGRAMS, workOf(scenario, scenario, probed, models))
+    : seedsWithin(OF_MODELS, probed.events);
+  return Math.round(NEARBY_SHARE * seeds);
+}
+
 function seedsWithin({ work, seedsMin }: typeof OF_MODELS, perSeed: number): number {
   const step = seedsMin / 2;
   return Math.max(seedsMin, step * Math.floor(work / (WORK.case + perSeed) / step));

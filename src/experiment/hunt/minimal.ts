@@ -135,6 +135,9 @@ export function recordingOf(source: ScenarioFile, running: string): Recording {
   return { digest, otherVersion: version === running ? undefined : version };
 }
 
+export const digestLine = (digest: string, version: string): string =>
+  `digest ${digest} with foretell ${version}`;
+
 /** The text of the scenario file, with a comment about the failure. */
 export function minimalText(
   { scenario, minimal }: Minimised,
@@ -155,7 +158,7 @@ export function minimalText(
     ...wrapped(minimal.explanation),
     '',
     ...(minimal.context === '' ? [] : [...wrapped(minimal.context), '']),
-    `digest ${minimal.digest} with foretell ${version}`,
+    digestLine(minimal.digest, version),
     ...[...new Set(programs)].map((path) => `${modelPath(path)}: ${models.get(path)!.program!.build}`),
   ];
   const brief = withShortArguments(signature);
@@ -165,11 +168,11 @@ export function minimalText(
   return `${comment.join('\n')}\n${text}`;
 }
 
-export const sizeText = ({ faults, operations }: CaseSize): string =>
+const sizeText = ({ faults, operations }: CaseSize): string =>
   `${formatCount(faults, 'fault')} and ${formatCount(operations, 'operation')}`;
 
 /** States every change of the design. The list is empty if there is none. */
-export const designTexts = ({ settings, removed }: Pick<Minimal, 'settings' | 'removed'>): string[] => [
+const designTexts = ({ settings, removed }: Pick<Minimal, 'settings' | 'removed'>): string[] => [
   ...(removed ? [`Shrinking removed ${removed.join(', ')}.`] : []),
   ...(settings ? [`This scenario changes ${settings.join(', ')}.`] : []),
 ];

@@ -1,7 +1,7 @@
 /** Runs a hunt: one case for each seed. */
 
 import { formatCount } from '../../analysis/format.js';
-import type { HuntResult, Minimal } from '../../analysis/results/hunt.js';
+import type { HuntResult } from '../../analysis/results/hunt.js';
 import { quoted, withShortArguments } from '../../kernel/text.js';
 import { UsageError } from '../../kernel/thrown.js';
 import type { Hunting, Scenario } from '../../scenario/scenario.js';
@@ -16,7 +16,7 @@ import { defaultSeedsOf } from './default-seeds.js';
 import { readableOf } from './generate/values.js';
 import { type Cases, createCases, generateScenario, hasSmallerCases } from './generate.js';
 import { distinctTimes } from './own-times.js';
-import { type Checkpoint, createHunt, type Found, type Hunt } from './tracker.js';
+import { type Checkpoint, createHunt, type Found, type Hunt, type Surroundings } from './tracker.js';
 import { partsToExercise } from './unexercised-parts.js';
 
 export interface HuntRequest extends Partial<Pick<Hunting, 'faults' | 'progress'>> {
@@ -63,13 +63,16 @@ export interface Hunted {
   readonly file: string;
   readonly models: Models;
   readonly cases: Cases;
+  readonly options: RunOptions;
+  /** The seeds to run, whose outcomes `search` takes in this order. */
+  readonly seeds: ReturnType<typeof shardOf>;
   readonly search: Hunt;
   /** The command that repeats the hunt. */
   readonly rerun: string;
   /** Everything besides the file that determines the outcome of a seed. */
   readonly parts: readonly unknown[];
-  /** @param source digest of the file and the parts */
-  result(minimals: ReadonlyMap<string, Minimal>, source: string): HuntResult;
+  /** `source` is a digest of the file and the parts. */
+  result(around: Pick<Surroundings, 'minimals' | 'source' | 'regressions' | 'interrupted'>): HuntResult;
 }
 
 /** If only a time limit is given, the hunt runs as many seeds as fit. */
@@ -80,21 +83,17 @@ const SEEDS_MAX = 1_000_000_000;
  */
 const EARLY_SEEDS = 10;
 
-/** @param loaded the scenario file with settings applied */
-export async function runHunt(
-  source: ScenarioFile,
-  loaded: LoadedScenario,
+/** Plans a hunt, for the command and for the test library. It runs no seed yet. */
+export function startHunt(
+  file: string,
+  { scenario, models }: Pick<LoadedScenario, 'scenario' | 'models'>,
+  cases: Cases,
   request: HuntRequest,
-  regressions: HuntResult['regressions'],
-  runner: Runner,
-  checkpointsOf: (inputs: HuntInputs) => Checkpoints,
-): Promise<Hunted> {
-  const { file } = source;
-  const { scenario, models } = loaded;
+  { version, options }: Pick<Runner, 'version' | 'options'>,
+): Hunted {
   const { shard } = request;
-  const cases = await casesOf(source, loaded, request);
   const required = request.require ? 'all' : cases.hunting.sometimes;
-  const all = request.all === true || shard !== undefined; // shards always run all their seeds
+  const all = runsAll(request);
   const search = createHunt(scenario, {
     all,
     required,
@@ -103,16 +102,65 @@ export async function runHunt(
   });
   const first = request.seed ?? scenario.seed;
   const count = request.seeds ?? (request.for === undefined ? defaultSeedsOf(cases, models) : SEEDS_MAX);
-  const seeds = shardOf(first, count, shard?.index, shard?.of);
-  // Omit `ownFaults`: fault definitions are code, and are already identified by the version and the sources.
-  const parts = [
-    request.settings,
-    { ...cases.hunting, ownFaults: [] },
-    required,
-    runner.options.shuffleTies ?? false,
-  ];
+  const commandFor = (part?: Shard) => rerunOf(file, first, count, { ...request, all }, part, options);
+  const rerun = commandFor(shard);
+  return {
+    file,
+    models,
+    cases,
+    options,
+    seeds: shardOf(first, count, shard?.index, shard?.of),
+    search,
+    rerun,
+    // Omit `ownFaults`: fault definitions are code, and are already identified by the version and the sources.
+    parts: [request.settings, { ...cases.hunting, ownFaults: [] }, required, options.shuffleTies ?? false],
+    result: (around) =>
+      search.result({
+        ...around,
+        version,
+        file,
+        rerun,
+        files: {},
+        first,
+        ...(hasSmallerCases(cases) && { fileOperations: cases.probeResults!.operations }),
+        shard: shard ? { ...shard, rerunAll: commandFor() } : null,
+        requested: count === SEEDS_MAX ? null : count,
+        ...(request.for !== undefined && { timeLimit_s: request.for / 1000 }),
+      }),
+  };
+}
+
+/** Shards always run all their seeds. */
+const runsAll = ({ all, shard }: HuntRequest): boolean => all === true || shard !== undefined;
+
+/**
+ * Runs a hunt with a runner, from its checkpoint if there is one.
+ *
+ * @param loaded the scenario file with settings applied
+ * @param hasRecurred whether a past failure has failed again
+ */
+export async function runHunt(
+  source: ScenarioFile,
+  loaded: LoadedScenario,
+  request: HuntRequest,
+  hasRecurred: boolean,
+  runner: Runner,
+  checkpointsOf: (inputs: HuntInputs) => Checkpoints,
+): Promise<Hunted> {
+  const { file } = source;
+  const { scenario, models } = loaded;
+  const hunted = startHunt(file, loaded, await casesOf(source, loaded, request), request, runner);
+  const { cases, search, seeds } = hunted;
+  const all = runsAll(request);
   const { for: _, ...unlimited } = { ...request, all };
-  const command = rerunOf(file, first, undefined, unlimited, shard, runner.options);
+  const command = rerunOf(
+    file,
+    request.seed ?? scenario.seed,
+    undefined,
+    unlimited,
+    request.shard,
+    runner.options,
+  );
   const { kept, notes, unresolved, save } = checkpointsOf({ sources: source.sources(), command });
   for (const note of notes) runner.report(`${file}: ${note}`);
   if (kept)
@@ -122,9 +170,9 @@ export async function runHunt(
     throw new UsageError(`${before}; request more with --runs, or run the hunt without --resume`);
   if (kept) runner.report(before);
   const point: Point = { ...loaded, name: file, cases };
-  const hasFailed = search.found.length > 0 || regressions.some(({ verdict }) => verdict === 'fail');
+  const hasFailed = () => search.found.length > 0 || hasRecurred;
   const outcomes = outcomesOf(point, seeds, search.done, { ...request, all }, runner);
-  for await (const { outcome } of all || !hasFailed ? outcomes : []) {
+  for await (const { outcome } of all || !hasFailed() ? outcomes : []) {
     const isEnough = search.take(outcome);
     const last = search.found.at(-1);
     if (isEnough) break;
@@ -134,30 +182,13 @@ export async function runHunt(
   save(search, true);
   // A hunt that stops at its first failure is complete.
   const interrupted = runner.stopped && (all || search.found.length === 0);
-  const commandFor = (part?: Shard) => rerunOf(file, first, count, { ...request, all }, part, runner.options);
-  const rerun = commandFor(shard);
   return {
-    file,
-    models,
-    cases,
-    search,
-    rerun,
-    parts,
-    result: (minimals, hash) =>
-      search.result({
-        version: runner.version,
-        file,
-        regressions: hasFailed || search.found.length > 0 ? regressions : [...regressions, ...unresolved],
-        rerun,
-        files: {},
-        first,
-        minimals,
-        source: hash,
+    ...hunted,
+    result: ({ regressions, ...around }) =>
+      hunted.result({
+        ...around,
+        regressions: hasFailed() ? regressions : [...regressions, ...unresolved],
         ...(interrupted && { interrupted: true }),
-        ...(hasSmallerCases(cases) && { fileOperations: cases.probeResults!.operations }),
-        shard: shard ? { ...shard, rerunAll: commandFor() } : null,
-        requested: count === SEEDS_MAX ? null : count,
-        ...(request.for !== undefined && { timeLimit_s: request.for / 1000 }),
       }),
   };
 }

@@ -6,6 +6,7 @@
 
 import { conditionName } from '../../analysis/format.js';
 import type { HuntResult, Minimal, Unexercised } from '../../analysis/results/hunt.js';
+import type { NotRepeated } from '../../analysis/results/uncontrolled.js';
 import { sumDigests } from '../../kernel/digest.js';
 import { UsageError } from '../../kernel/thrown.js';
 import { type Instant, SECOND } from '../../kernel/time.js';
@@ -59,7 +60,8 @@ export type Surroundings = Pick<
   readonly first: string;
   readonly requested: number | null;
   readonly timeLimit_s?: number;
-  readonly minimals: ReadonlyMap<string, Minimal>;
+  /** The counterexample of each failure by its signature, or how the failure did not replay. */
+  readonly minimals: ReadonlyMap<string, Minimal | NotRepeated>;
 };
 
 /** The progress of a partly completed hunt, in a form that can be saved as JSON. */
@@ -149,12 +151,11 @@ export function createHunt(
         ...(ignored.length > 0 && { ignored }),
         seeds: { first, done, requested, ...(timeLimit_s !== undefined && { timeLimit_s }) },
         digest,
-        failures: found.map(({ signature, explanation, seeds }) => ({
-          signature,
-          explanation,
-          seeds: [...seeds],
-          minimal: minimals.get(signature) ?? null,
-        })),
+        failures: found.map(({ signature, explanation, seeds }) => {
+          const minimal = minimals.get(signature) ?? null;
+          const shown = typeof minimal === 'string' ? { minimal: null, notRepeated: minimal } : { minimal };
+          return { signature, explanation, seeds: [...seeds], ...shown };
+        }),
         unexercised: toExercise.filter((part) => !exercised.has(keyOfPart(part))),
         required: requiredOf(names, conditions),
         ownTimes: ownTimes.map((time, i) => ({

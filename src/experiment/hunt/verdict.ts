@@ -67,7 +67,14 @@ function huntVerdict(parts: Added): Pick<HuntResult, 'verdict' | 'reasons'> {
   const past = (verdict: Verdict) =>
     regressions
       .filter((each) => each.verdict === verdict)
-      .map(({ file, reasons }): HuntReason => ({ kind: 'regression', file, reasons }));
+      .map(
+        ({ file, reasons, recurrence }): HuntReason => ({
+          kind: 'regression',
+          file,
+          reasons,
+          ...(recurrence && { recurrence }),
+        }),
+      );
   const failing = [
     ...failures.map(({ signature, seeds }): HuntReason => ({ kind: 'failure', signature, seeds })),
     ...past('fail'),

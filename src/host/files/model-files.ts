@@ -130,7 +130,7 @@ export function importPathFrom(folder: string, module: string): string {
   return path.startsWith('.') ? path : `./${path}`;
 }
 
-function isModel(value: unknown): value is AnyModel {
+export function isModel(value: unknown): value is AnyModel {
   if (typeof value !== 'object' || value === null) return false;
   const { name, params, init, on } = value as Record<string, unknown>;
   return (

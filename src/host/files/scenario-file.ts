@@ -44,23 +44,25 @@ export class ScenarioError extends UsageError {
 
 /** Opens a scenario file. Throws {@link UsageError} if it cannot be read. */
 export const openScenario = (file: string): ScenarioFile =>
-  open(file, (...input) => {
+  open(file, readScenarioText(file), (...input) => {
     const parsed = parseVariant(...input);
     return parsed.ok && parsed.missing.length > 0 ? { ok: false, problems: parsed.missing } : parsed;
   });
 
 /** Like {@link openScenario}, with the defaults of hunts and property tests. */
-export const openForHunt = (file: string): ScenarioFile =>
-  open(file, (...input) => {
+export const openForHunt = (file: string, text = readScenarioText(file)): ScenarioFile =>
+  open(file, text, (...input) => {
     const parsed = parseScenario(...input);
     return parsed.ok ? { ...parsed, scenario: withHuntDefaults(parsed.scenario) } : parsed;
   });
 
 /** Like {@link openScenario}, for a test, which may either run or hunt. All settings count as stated. */
-export const openForTest = (file: string): ScenarioFile => open(file, parseScenario);
+export const openForTest = (file: string, text = readScenarioText(file)): ScenarioFile =>
+  open(file, text, parseScenario);
 
-function open(file: string, read: typeof parseScenario): ScenarioFile {
-  const text = readText(file, MAX_SCENARIO_BYTES);
+export const readScenarioText = (file: string): string => readText(file, MAX_SCENARIO_BYTES);
+
+function open(file: string, text: string, read: typeof parseScenario): ScenarioFile {
   const data = new Map<string, string | undefined>();
   const own = new Map<string, string>();
   const known = new Map<string, Pick<LoadedModels, 'models' | 'families'>>();

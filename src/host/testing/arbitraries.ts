@@ -19,7 +19,7 @@ import { printScenario } from '../../scenario/print.js';
 import type { Hunting, Network, Scenario } from '../../scenario/scenario.js';
 import type { Fault } from '../../sim/faults/index.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
-import { type ArbitrarySpec, arbitraryOf, hasKeys, type Pass } from './arbitrary.js';
+import { arbitraryOf, hasKeys, type Pass } from './arbitrary.js';
 import type { Loaded } from './load.js';
 import type { Runnable } from './run.js';
 
@@ -45,10 +45,10 @@ export type Case = Pick<Runnable, 'scenario' | 'models'>;
  *     fc.property(faultPlans(loaded), (faults) => expect(runScenario(loaded, { faults })).toBeLinearizable())
  */
 export function faultPlans(loaded: Loaded, options: PlanOptions = {}): fc.Arbitrary<readonly Fault[]> {
-  const { models } = loaded;
+  const { models, cases } = loaded.withSettings(settingsOf(options));
+  const { hunting } = cases;
   const scenario = withHuntDefaults(loaded.scenario);
-  const hunting = huntingOf(loaded, options);
-  const cluster = clusterOf(scenario, models, hunting, loaded.cases.probeResults?.groups);
+  const cluster = clusterOf(scenario, models, hunting, cases.probeResults?.groups);
   return arbitraryOf<readonly Fault[]>({
     draw: (choose) =>
       withinAssumptions(
@@ -103,14 +103,8 @@ export function networks(loaded: Loaded): fc.Arbitrary<Network> {
  *     fc.property(scenarios(loaded), (generated) => expect(runScenario(generated)).toSatisfy('read-your-writes'))
  */
 export function scenarios(loaded: Loaded, options: CaseOptions = {}): fc.Arbitrary<Case> {
-  return arbitraryOf(caseSpec(loaded, options));
-}
-
-/** How {@link scenarios} generates and shrinks cases. */
-export function caseSpec(loaded: Loaded, options: CaseOptions): ArbitrarySpec<Case> {
-  const { models } = loaded;
-  const cases = { ...loaded.cases, hunting: huntingOf(loaded, options) };
-  return {
+  const { models, cases } = loaded.withSettings(settingsOf(options));
+  return arbitraryOf<Case>({
     // The case depends only on the seed, so that `foretell hunt --seed` generates the same case.
     draw: (choose) => ({
       scenario: generateScenario(cases, models, String(choose.integer(1, SEED_MAX))),
@@ -123,16 +117,24 @@ export function caseSpec(loaded: Loaded, options: CaseOptions): ArbitrarySpec<Ca
       })),
     belongs: (value) => hasKeys(value, 'scenario', 'models'),
     text: ({ scenario }) => caseText(scenario),
-  };
+  });
 }
 
-function huntingOf({ cases }: Loaded, options: CaseOptions): Hunting {
+/** The options as settings of the key `hunt`. */
+export function settingsOf(options: CaseOptions): Record<string, string> {
   for (const name of ['kinds', 'targets'] as const)
     if (options[name]?.length === 0)
       throw new UsageError(
         `the option ${name} is empty; for cases without faults, use faults: { min: 0, max: 0 }`,
       );
-  return { ...cases.hunting, ...options };
+  const { faults, kinds, targets, network, workload } = options;
+  return {
+    ...(faults && { 'hunt.faults': `${faults.min}..${faults.max}` }),
+    ...(kinds && { 'hunt.kinds': JSON.stringify(kinds) }),
+    ...(targets && { 'hunt.targets': JSON.stringify(targets) }),
+    ...(network !== undefined && { 'hunt.network': network ? 'vary' : 'as-is' }),
+    ...(workload !== undefined && { 'hunt.workload': workload ? 'vary' : 'as-is' }),
+  };
 }
 
 const SEED_MAX = 999_999_999;

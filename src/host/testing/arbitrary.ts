@@ -14,7 +14,7 @@ export interface Pass<T> {
   readonly goesOn: boolean;
 }
 
-export interface ArbitrarySpec<T> {
+interface ArbitrarySpec<T> {
   readonly draw: (choose: Choose) => T;
   /**
    * Creates fresh passes that yield all one-step simplifications of a value, each pass starting with its largest step.
@@ -36,11 +36,8 @@ interface Library extends Pick<typeof fc, 'Arbitrary' | 'Value'> {
   readonly stream?: <V>(values: IterableIterator<V>) => unknown;
 }
 
-/** @param library the copy of fast-check that will run the arbitrary; by default, that of the user's project */
-export function arbitraryOf<T extends object>(
-  spec: ArbitrarySpec<T>,
-  library: Library = loadOptional('fast-check'),
-): fc.Arbitrary<T> {
+export function arbitraryOf<T extends object>(spec: ArbitrarySpec<T>): fc.Arbitrary<T> {
+  const library: Library = loadOptional('fast-check');
   // From version 5, fast-check uses the iterators of the language in place of its streams.
   const { Arbitrary, Value, toStringMethod, stream = (values: unknown) => values } = library;
 

@@ -30,7 +30,7 @@ const EVENTS_MAX = 16;
 const NODES_MAX = 4;
 
 /** Joins paragraphs and blocks of lines. */
-export const compose = (parts: readonly (readonly string[])[]): string =>
+const compose = (parts: readonly (readonly string[])[]): string =>
   pasteable(
     parts
       .filter((part) => part.length > 0)
@@ -39,17 +39,14 @@ export const compose = (parts: readonly (readonly string[])[]): string =>
   );
 
 /** Wraps a text; continuation lines are indented by `hanging`. */
-export function lines(text: string, indent = INDENT, hanging = indent): readonly string[] {
+function lines(text: string, indent = INDENT, hanging = indent): readonly string[] {
   const [first = '', ...rest] = wrap(text, WIDTH - Math.max(indent.length, hanging.length));
   return text === '' ? [] : [indent + first, ...rest.map((line) => hanging + line)];
 }
 
 /** Explains why an expectation does not hold, or could not be checked. */
-export function explain(
-  evaluated: EvaluatedExpectation,
-  last = reproduceLines(evaluated),
-  listsEvents = true,
-): string {
+export function explain(evaluated: EvaluatedExpectation): string {
+  const last = reproduceLines(evaluated);
   const { expectation, finding, observed, reason, run, evaluation } = evaluated;
   const { text } = expectation;
   const when = lines(evaluated.when ? `When: ${evaluated.when}.` : '');
@@ -64,11 +61,10 @@ export function explain(
   const cause = timeline?.explanation ?? reason ?? observed;
   return compose([
     lines(title, ''),
-    // Beside the steps, the context of a stale read says all that the checker would.
-    !listsEvents && timeline?.anomaly === 'stale read' ? [] : lines(cause),
+    lines(cause),
     when,
     lines(timeline?.context ?? ''),
-    listsEvents ? eventLines(run.record, evaluation.window) : [],
+    eventLines(run.record, evaluation.window),
     last,
   ]);
 }
@@ -105,8 +101,8 @@ function timelineOf({ expectation, run, evaluation }: EvaluatedExpectation) {
   });
 }
 
-/** The result of one run that fails these expectations, or else a rule that is always checked. */
-export const failedRun = (expectations: OverallResult['expectations'] = []): OverallResult => ({
+/** The result of one run that fails these expectations. */
+const failedRun = (expectations: OverallResult['expectations']): OverallResult => ({
   verdict: 'fail',
   reasons: [],
   steadiness: { kind: 'steady' },

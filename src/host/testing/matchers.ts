@@ -4,7 +4,7 @@
  * If there was nothing to check, a matcher fails even when it is negated with `.not`.
  */
 
-import { pre } from 'fast-check';
+import { PreconditionFailure } from 'fast-check';
 import { shrinkCandidates } from './arbitrary.js';
 import { type EvaluatedExpectation, expectationOf, textsOf } from './evaluate.js';
 import { explain, explainHolds } from './explain.js';
@@ -70,7 +70,8 @@ function verdictOn(received: unknown, expectation: string, isNot: boolean): Outc
   const broken = all.find(({ finding }) => finding === 'broken');
   const undecided = all.find(({ finding }) => finding === 'undecided');
   // fast-check would take an empty run for a smaller case of the same failure, so it is told to skip the candidate.
-  if (broken === undefined && undecided !== undefined) pre(!shrinkCandidates.has(first!.record));
+  if (broken === undefined && undecided !== undefined && mayBeSkipped(undecided))
+    throw Object.assign(new PreconditionFailure(), { message: explain(undecided) });
   if (!isNot) {
     const failing = broken ?? undecided;
     return { pass: failing === undefined, message: () => explain(failing!) };
@@ -78,6 +79,11 @@ function verdictOn(received: unknown, expectation: string, isNot: boolean): Outc
   // With `.not`, vitest fails the test if `pass` is true. An undecided expectation must fail too, so it counts as true.
   return { pass: broken === undefined, message: () => heldAgainst(all, undecided) };
 }
+
+/** The user's own arbitraries do not mark their candidates. Outside a property, a skipped case still fails its test. */
+const mayBeSkipped = ({ runs: [run], evaluation }: EvaluatedExpectation): boolean =>
+  shrinkCandidates.has(run!.record) ||
+  (evaluation.checked === 0 && run!.scenario.clients.some(({ schedule }) => schedule !== undefined));
 
 const heldAgainst = (
   all: readonly EvaluatedExpectation[],

@@ -1,76 +1,63 @@
-/**
- * Writes the minimal case of a failed property as a scenario file.
- *
- * Files are written to a folder in `out`.
- */
+/** Completes the result of a test's hunt: shrinks its failure, and writes the failing cases to a folder in `out`. */
 
 import { hash } from 'node:crypto';
-import { existsSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
-import type { CaseSize } from '../../analysis/results/hunt.js';
-import { type CaseOutcome, type Failure, runCase } from '../../experiment/hunt/case.js';
-import { designChanges } from '../../experiment/hunt/changed-settings.js';
-import { minimalText, sizeOf } from '../../experiment/hunt/minimal.js';
-import { combineDigests } from '../../kernel/digest.js';
-import { quoted } from '../../kernel/text.js';
-import type { Scenario } from '../../scenario/scenario.js';
+import { basename, join, relative } from 'node:path';
+import type { HuntResult, Minimal } from '../../analysis/results/hunt.js';
+import type { NotRepeated } from '../../analysis/results/uncontrolled.js';
+import { createExperiment } from '../../experiment/experiment.js';
+import { confirmedMinimum, counterexampleOf } from '../../experiment/hunt/counterexample.js';
+import { minimalText } from '../../experiment/hunt/minimal.js';
+import type { TestedRegression } from '../../experiment/hunt/regression.js';
+import type { Hunted } from '../../experiment/hunt/run.js';
+import type { Found } from '../../experiment/hunt/tracker.js';
+import { runOne } from '../../experiment/run-one.js';
 import { modelPathFrom } from '../files/model-files.js';
+import { withRecurrences } from '../files/regressions.js';
 import { version } from '../files/version.js';
-import { takeFreeFolder } from '../files/write/folder.js';
-import type { Loaded } from './load.js';
+import { type Folder, takeFreeFolder } from '../files/write/folder.js';
 
 const MINIMAL = 'minimal.yaml';
 
-/** A failing case, and its minimal form. */
-export interface Shrunk {
-  readonly failure: Failure;
-  readonly drawn: { readonly scenario: Scenario; readonly outcome: CaseOutcome };
-  /** The design with which the minimal case is compared; see `statedDesign`. */
-  readonly stated: Scenario;
-  readonly smallest: Scenario;
-  /** Number of cases tried while shrinking. */
-  readonly tried: number;
-  readonly finished: boolean;
+export function writtenResult(
+  hunted: Hunted,
+  past: readonly TestedRegression[],
+  { out = 'out', shrinkTries }: { readonly out?: string; readonly shrinkTries?: number },
+): HuntResult {
+  const [found] = hunted.search.found;
+  const results = past.map(({ result }) => result);
+  const resultOf = (regressions = results, minimals = new Map<string, Minimal | NotRepeated>()) =>
+    hunted.result({ regressions, minimals, source: '' });
+  if (found === undefined && past.every(({ printRecurrence }) => !printRecurrence)) return resultOf();
+  const parts = [version(), hunted.parts, found?.outcome.digest, results, shrinkTries];
+  const name = `property-${hash('sha256', JSON.stringify(parts)).slice(0, 12)}`;
+  using folder = takeFreeFolder(join(out, basename(hunted.file).replace(/\.ya?ml$/, ''), name), MINIMAL);
+  const { regressions, replays } = withRecurrences(past, folder.path);
+  folder.add(replays);
+  const minimals = found && new Map([[found.signature, writeMinimal(hunted, found, folder, shrinkTries)]]);
+  return resultOf([...regressions], minimals);
 }
 
-export interface Written {
-  /** The command that reproduces the failure, if the scenario file can refer to the models by path. */
-  readonly replay: string | undefined;
-  readonly path: string;
-  readonly before: CaseSize;
-  readonly after: CaseSize;
-}
-
-/** @param foundBy code that reproduces the failure in the test */
-export function writeMinimal(loaded: Loaded, shrunk: Shrunk, out: string, foundBy: string): Written {
-  const { models, file } = loaded;
-  const { failure, drawn, stated, smallest, tried, finished } = shrunk;
-  const { signature } = failure;
-  const after = runCase(smallest, models);
-  const digest = combineDigests([after.digest]);
-  const again = after.failures.find((each) => each.signature === signature);
-  const sizes = { before: sizeOf(drawn.scenario, drawn.outcome), after: sizeOf(smallest, after) };
-  const name = basename(file).replace(/\.ya?ml$/, '');
-  const minimal = {
-    ...sizes,
-    seed: drawn.scenario.seed,
-    digest,
-    explanation: again?.explanation ?? '',
-    context: again?.context ?? '',
-    tried,
-    finished,
-    faults: smallest.faults.map(({ text }) => text),
-    ...designChanges(stated, smallest, models),
-  };
-  const modelPath = (model: string) => modelPathFrom(join(out, name, 'property'), file, model);
-  const about = { foundBy, version: version(), signature, modelPath };
-  const text = minimalText({ scenario: smallest, minimal }, models, about);
-  // The comment says how the case was found, which a replay from its path changes.
-  const ofCase = hash('sha256', text.replace(/^#.*\n/gm, '')).slice(0, 12);
-  using folder = takeFreeFolder(join(out, name, `property-${ofCase}`), MINIMAL);
-  folder.add(new Map([[MINIMAL, text]]));
+function writeMinimal(
+  hunted: Hunted,
+  found: Found,
+  folder: Folder,
+  triesMax: number | undefined,
+): Minimal | NotRepeated {
+  const { file, models, rerun: foundBy } = hunted;
+  const { signature } = found;
+  const goOn = triesMax === undefined ? undefined : (tried: number) => tried < triesMax;
+  const minimised = confirmedMinimum(hunted, found, goOn);
+  if (typeof minimised === 'string') return minimised;
+  const { scenario, minimal } = minimised;
   const path = relative('', join(folder.path, MINIMAL));
-  const own = smallest.nodes.filter(({ model }) => model.startsWith('.'));
-  const found = own.every(({ model }) => existsSync(resolve(dirname(file), model)));
-  return { ...sizes, path, replay: found ? `foretell replay ${quoted(path)}` : undefined };
+  const about = { seeds: [scenario.seed], version: version(), file: path, report: false };
+  const experiment = createExperiment(scenario, models, about);
+  experiment.add(runOne(scenario, models, scenario.seed));
+  const { report } = experiment.conclude(minimal.finished);
+  const described = counterexampleOf(hunted, signature, minimised, report, { scenario: path });
+  if (typeof described === 'string') return described;
+  const modelPath = (model: string) => modelPathFrom(folder.path, file, model);
+  const text = minimalText(minimised, models, { foundBy, version: version(), signature, modelPath });
+  folder.add(new Map([[MINIMAL, text]]));
+  return described;
 }

@@ -24,7 +24,7 @@ const TIMEOUT_MS = 600_000;
  *
  *     testScenario('scenarios/register.yaml', { runs: 5 });
  */
-export function testScenario(file: string | URL, options: TestScenarioOptions = {}): void {
+export function testScenario(file: string | URL | object, options: TestScenarioOptions = {}): void {
   const { timeout = TIMEOUT_MS, runs: count, seed } = options;
   const loaded = loadScenario(file, options);
   const { scenario } = loaded;

@@ -14,8 +14,8 @@ import type { Specification } from '../../../src/analysis/check/objects/specific
 import { ILLEGAL } from '../../../src/analysis/check/objects/specification.js';
 import { stack } from '../../../src/analysis/check/objects/stack.js';
 import type { Json, Operation } from '../../../src/analysis/history/history.js';
-import { runDetailsOf } from '../../../src/host/testing/run-details.js';
 import { effort } from '../../support/effort.js';
+import { runDetailsOf } from '../../support/run-details.js';
 import type { AtomicObject } from './atomic.js';
 import { atomicHistory, randomFrom, withOneResponseChanged } from './atomic.js';
 import {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { casRegister, register } from '../../../src/analysis/check/objects/register.js';
 import { fitsInZones } from '../../../src/analysis/check/zones.js';
 import type { Operation } from '../../../src/analysis/history/history.js';
-import { runDetailsOf } from '../../../src/host/testing/run-details.js';
+import { runDetailsOf } from '../../support/run-details.js';
 import { atomicHistory, randomFrom, withOneResponseChanged } from './atomic.js';
 import { atomicRegister } from './atomic-objects.js';
 import { isLinearizable } from './oracle.js';

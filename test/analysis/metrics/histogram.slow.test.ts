@@ -15,7 +15,7 @@ import {
   recordValues,
   tooFew,
 } from '../../../src/analysis/metrics/histogram.js';
-import { runDetailsOf } from '../../../src/host/testing/run-details.js';
+import { runDetailsOf } from '../../support/run-details.js';
 
 const TOLERANCE = 0.005;
 

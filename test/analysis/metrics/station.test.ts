@@ -6,9 +6,9 @@ import { stationsIn } from '../../../src/analysis/metrics/of-record.js';
 import { emptyStation, mergeStation, type StationMetrics } from '../../../src/analysis/metrics/station.js';
 import { windowCount, windowStep } from '../../../src/analysis/metrics/windows.js';
 import { measuredPeriod } from '../../../src/analysis/record/grid.js';
-import { runDetailsOf } from '../../../src/host/testing/run-details.js';
 import { drive, type Job } from '../../sim/world/resource/drive.js';
 import { recordOf, stationsOf } from '../../support/record.js';
+import { runDetailsOf } from '../../support/run-details.js';
 import { type Ctx, createWorld, MS, modelOf } from '../../support/world.js';
 
 const UNTIL = 600;

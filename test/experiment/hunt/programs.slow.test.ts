@@ -98,5 +98,5 @@ test('an operation that never succeeds passes neither a hunt nor a property test
   const script = `import { assertHolds, loadScenario } from 'foretell/testing';
     assertHolds(loadScenario('lru-cache.yaml', { set: { 'clients.app.driver': './broken.ts' } }), { runs: 3 });`;
   writeFileSync(inProject('property.mjs'), script);
-  expect(project.run('node property.mjs').output).toMatch(/Error: app\.read never succeeded/);
+  expect(project.run('node property.mjs').output).toMatch(/Error: INCONCLUSIVE.*app\.read never succeeded/s);
 });

@@ -127,7 +127,7 @@ describe('counterexamples', () => {
 
   test('assertHolds shows the connection of each statement, and its wait', () => {
     expect(() => assertHolds(load('withdraw', undefined), { runs: 5, shrinkTries: 2, out })).toThrow(
-      /web\/1 #1: UPDATE .* → 1 row\n.* web\/1 #2: UPDATE .* → waits for connection 1\n.* web\/1 #1: COMMIT\n[\s\S]+Reproduce: foretell replay/,
+      /web\/1 #1: UPDATE .* → 1 row\n.* web\/1 #2: UPDATE .* → waits for connection 1\n.* web\/1 #1: COMMIT\n[\s\S]+In this test/,
     );
   });
 });

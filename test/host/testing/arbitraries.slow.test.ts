@@ -5,11 +5,11 @@ import { describe, expect, test } from 'vitest';
 import { parseScenario } from '../../../src/host/builtin.js';
 import { faultPlans, loadScenario, networks, scenarios, workloads } from '../../../src/host/testing/index.js';
 import type { Loaded } from '../../../src/host/testing/load.js';
-import { runDetailsOf } from '../../../src/host/testing/run-details.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import { FAULTS, type Fault } from '../../../src/sim/faults/index.js';
 import { effort } from '../../support/effort.js';
+import { runDetailsOf } from '../../support/run-details.js';
 import { valuesOf } from '../../support/scenario.js';
 
 /** Only programs have connections that can be reset. */

@@ -62,3 +62,28 @@ describe('runs', () => {
     expect(runScenario(loaded).file).toBe(loaded.file);
   });
 });
+
+describe('a scenario without a file', () => {
+  const clients = { app: { target: 'store', arrivals: 'constant(10/s)', operations: { write: '100%' } } };
+  const object = { duration: '1s', nodes: { store: { model: durable } }, clients };
+
+  test('may be a text or an object, which may hold the model itself', () => {
+    const text = `
+      duration: 1s
+      nodes: { store: { model: ./durable.js } }
+      clients: ${JSON.stringify(clients)}`;
+    const fromText = loadScenario(text, { models: { './durable.js': durable } });
+    expect(loadScenario(object).scenario).toEqual(fromText.scenario);
+    expect(runScenario(loadScenario(object)).record.clients[0]!.operations.length).toBeGreaterThan(5);
+  });
+
+  test('is checked like a file', () => {
+    expect(() => loadScenario({ ...object, duraton: '1s' })).toThrow('did you mean duration?');
+  });
+
+  test('refuses a scheduled operation for a client that does not exist', () => {
+    const loaded = loadScenario(object);
+    const group = { ...loaded.scenario.clients[0]!, schedule: [{ at: 0, f: 'write', client: 99 }] };
+    expect(() => runScenario(loaded, { clients: [group] })).toThrow('app.schedule[0].client is 99; expected');
+  });
+});

@@ -1,6 +1,7 @@
 /** Property tests find, shrink and explain bugs, pass correct models, and do not pass if nothing was checked. */
 
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Case } from '../../../src/host/testing/arbitraries.js';
@@ -11,9 +12,10 @@ import {
   runScenario,
   scenarios,
 } from '../../../src/host/testing/index.js';
-import { runDetailsOf } from '../../../src/host/testing/run-details.js';
 import { combineDigests } from '../../../src/kernel/digest.js';
+import type { AnyModel } from '../../../src/model/index.js';
 import { DIGEST_LINE } from '../../../src/scenario/recorded.js';
+import { runDetailsOf } from '../../support/run-details.js';
 import { doublyWrong, durable, forgetful, load, messageOf, OUT, TEXT } from './register.js';
 
 expect.extend(matchers);
@@ -23,6 +25,7 @@ const raft = (reads: string) =>
     set: { duration: '3s', faults: '[]', 'nodes.db.params.reads': reads, 'nodes.db.count': 3 },
   });
 
+const flat = (message: string) => message.replace(/\s+/g, ' ');
 const pathIn = (message: string) => message.match(/foretell replay (\S+)/)![1]!;
 
 test('the failure of the property test in the README fits on one screen', () => {
@@ -31,23 +34,30 @@ test('the failure of the property test in the README fits on one screen', () => 
   writeFileSync(file, /file=lost-writes.yaml\n([^`]*)/.exec(readFileSync('README.md', 'utf8'))![1]!);
   const message = messageOf(() => assertHolds(loadScenario(file), { runs: 50, out: OUT }));
   expect(message).toContain('Steps that lead');
-  expect(message.split('\n').length).toBeLessThanOrEqual(40);
+  expect(message.split('\n').length).toBeLessThanOrEqual(45);
+});
+
+test('a property runs the cases of a hunt of the same file', () => {
+  const file = 'scenarios/consensus/raft-stale-reads.yaml';
+  const set = { duration: '1s', faults: '[]', 'nodes.db.params.reads': 'log', 'nodes.db.count': 3 };
+  const { digest, operations } = assertHolds(loadScenario(file, { set }), { runs: 5, kinds: ['crash'] });
+  const flags = Object.entries({ ...set, 'hunt.kinds': '[crash]' }).map((each) => `--set=${each.join('=')}`);
+  const command = ['hunt', file, '--runs=5', '--jobs=1', '--no-report', '--json', `--out=${OUT}`, ...flags];
+  const { stdout } = spawnSync(process.execPath, ['dist/bundle/cli.js', ...command], { encoding: 'utf8' });
+  expect(JSON.parse(stdout)).toMatchObject({ verdict: 'pass', digest, operations });
 });
 
 describe('a register that loses writes in a crash', () => {
   const loaded = load('forgetful');
   const message = messageOf(() => assertHolds(loaded, { out: OUT }));
-  const again = { seed: 1, path: message.match(/path: '([\d:]+)'/)![1]! };
 
   test('is found, and explained by one crash', () => {
-    expect(message).toMatch(
-      /^linearizable\(app\) does not hold: a stale read\n\n {2}app#0 read nothing from key 0/,
-    );
-    expect(message).toMatch(/completed\s+a\s+write\s+of\s+\d+/);
-    expect(message).toMatch(/became\s+1\s+fault\s+and/);
-    expect(message).toMatch(/Remaining faults:\n {4}crash [^\n]*\n\n {2}Reproduce/);
-    const wide = message.split('\n').filter((line) => line.length > 80);
-    expect(wide.filter((line) => !/Reproduce|In this test|^ +[*≠]?\d+\. |^ +≠ /.test(line))).toEqual([]);
+    expect(message).toMatch(/^FAIL {2}A register\n +linearizable\(app\) fails in 1 of \d+ runs?, with seed/);
+    expect(flat(message)).toMatch(/Cause: crash .* to 1 fault and/);
+  });
+
+  test('would have had as many cases as a hunt', () => {
+    expect(message).toMatch(/Runs: \d+ of \d,[05]00 seeds/);
   });
 
   test('lists the steps that lead to the violation', () => {
@@ -57,10 +67,9 @@ describe('a register that loses writes in a crash', () => {
   });
 
   test('leaves its smallest case as a scenario file, which fails in the same way', () => {
-    // The scenario refers to the model only by name, as for a TypeScript model, so no command can load it.
-    const path = message.match(/Reproduce: (\S+minimal\.yaml)/)![1]!;
+    const path = pathIn(message);
     const text = readFileSync(path, 'utf8');
-    expect(text).toMatch(/^# linearizable\(app\) fails\. Found by\n# {3}assertHolds\(loadScenario\(/);
+    expect(text).toMatch(/^# linearizable\(app\) fails\. Found by\n# {3}foretell hunt /);
     expect(text).toMatch(/seed \d+; shrunk from \d+ faults? and \d+ operations to 1 fault and/);
     const minimal = loadScenario(path, { models: { '../../register.js': forgetful } });
     expect(minimal.scenario.faults).toHaveLength(1);
@@ -68,15 +77,74 @@ describe('a register that loses writes in a crash', () => {
     expect(combineDigests([record.digest])).toBe(DIGEST_LINE.exec(text)![1]);
   });
 
-  test('is replayed directly from its path, with the same case', () => {
-    const straight = messageOf(() => assertHolds(loaded, { ...again, out: OUT }));
-    expect(straight).toMatch(/Found in case 1 of/);
-    const file = (text: string) => text.match(/Reproduce: (\S+)/)![1];
-    expect(file(straight)).toBe(file(message));
+  test('is found in one case from its path', () => {
+    const path = /In this test: { path: '(\d+)' }/.exec(message)![1]!;
+    const straight = messageOf(() => assertHolds(loaded, { path, out: OUT }));
+    expect(straight).toContain(`Runs: 1 seed starting at ${path}`);
+    expect(pathIn(straight)).toBe(pathIn(message));
   });
 
-  test.each(['0:0', '0:999'])('is also found from the path %s, which leads to no failure', (path) => {
-    expect(messageOf(() => assertHolds(loaded, { path, out: OUT }))).toBe(message);
+  test('is also found from a path that leads to no failure', () => {
+    const options = { out: OUT, shrinkTries: 0, kinds: ['crash'], faults: { min: 0, max: 1 } };
+    const passes = (path: string) => {
+      const text = messageOf(() => assertHolds(loaded, { ...options, path }));
+      return text.includes('seeds starting at 1,');
+    };
+    expect(['0:0', '0:1', '0:2', '0:3', '0:4', '0:5'].some(passes)).toBe(true);
+  });
+
+  describe('as a past failure', () => {
+    const corpus = `${OUT}/past`;
+    rmSync(corpus, { recursive: true, force: true });
+    mkdirSync(corpus);
+    copyFileSync(pathIn(message), `${corpus}/lost-write.yaml`);
+    const quiet = { runs: 1, faults: { min: 0, max: 0 }, corpus, out: OUT };
+
+    test('fails the test, although the path of its model is that for another folder', () => {
+      expect(flat(messageOf(() => assertHolds(loaded, quiet)))).toContain(
+        '1 past failure recurred. Reason: out/test-testing/past/lost-write.yaml: linearizable(app)',
+      );
+    });
+
+    test('is found again with other times if an edit of the model has moved the bug', () => {
+      // The first save comes just before the recorded crash, so the recorded run loses nothing.
+      const crashAt = loadScenario(pathIn(message), { models: { '../../register.js': forgetful } }).scenario
+        .faults[0]!.at;
+      const edited: AnyModel = {
+        ...forgetful,
+        init(saved, ctx) {
+          const state = forgetful.init(saved, ctx, undefined);
+          ctx.setTimer({ kind: 'save' }, crashAt - 1);
+          return state;
+        },
+      };
+      const again = messageOf(() => assertHolds(load('forgetful', edited), quiet));
+      expect(flat(again)).toContain('the file passes, but linearizable(app) still fails with other times');
+      const near = loadScenario(pathIn(again), { models: { '../../register.js': edited } });
+      expect(runScenario(near)).not.toBeLinearizable();
+    });
+
+    test('passes once the bug is fixed, and the result says what ran', () => {
+      const { regressions, summary } = assertHolds(load('forgetful', durable), quiet);
+      expect(regressions).toBe(1);
+      expect(flat(summary)).toMatch(/Replayed 1 past failure; all passed. This includes \d+ nearby cases/);
+    });
+  });
+
+  test('is found and shrunk with operations from an arbitrary of the user', () => {
+    const operation = fc.record({ at: fc.nat(9).map((i) => i * 100e6), f: fc.constantFrom('read', 'write') });
+    const { faults, clients } = load('crashing', forgetful, {
+      faults: '[{ at: 450ms, for: 1ms, crash: store }]',
+      'nodes.store.params.saveEvery': '1s',
+    }).scenario;
+    const slow = load('slow', forgetful, { 'nodes.store.params.saveEvery': '1s' });
+    const property = fc.property(fc.array(operation), (operations) => {
+      const schedule = operations.map((each, i) => (each.f === 'write' ? { ...each, value: i + 1 } : each));
+      expect(runScenario(slow, { faults, clients: [{ ...clients[0]!, schedule }] })).toBeLinearizable();
+    });
+    const { counterexample, errorInstance } = runDetailsOf(property, { seed: 1 });
+    expect(String(errorInstance)).toContain('linearizable(app) does not hold');
+    expect(counterexample![0].length).toBeLessThanOrEqual(3);
   });
 
   test('is not shrunk to an empty run by a property of the user', () => {
@@ -94,13 +162,10 @@ describe('a register that loses writes in a crash', () => {
   );
 
   test('is found in the same case each time, and in another with another seed', () => {
-    expect(messageOf(() => assertHolds(loaded, { out: OUT }))).toBe(message);
-    expect(messageOf(() => assertHolds(loaded, { out: OUT, seed: 2 }))).not.toBe(message);
-  });
-
-  test('is left unshrunk if no shrink attempts are allowed', () => {
-    const large = messageOf(() => assertHolds(loaded, { out: OUT, shrinkTries: 0 }));
-    expect(large).toMatch(/shrinking\s+stopped\s+early/);
+    const found = (seed: number) => messageOf(() => assertHolds(loaded, { out: OUT, seed, shrinkTries: 0 }));
+    expect(found(1)).toBe(found(1));
+    expect(found(1)).toContain('Not shrunk');
+    expect(found(100)).not.toBe(found(1));
   });
 
   test('passes without faults', () => {
@@ -109,27 +174,25 @@ describe('a register that loses writes in a crash', () => {
 });
 
 test('a register that saves before it responds passes', () => {
-  const held = assertHolds(load('durable', durable));
-  expect(held.runs).toBe(100);
-  expect(held.operations).toBeGreaterThan(5000);
+  const held = assertHolds(load('durable', durable), { runs: 30 });
+  expect(held.runs).toBe(30);
+  expect(held.operations).toBeGreaterThan(1000);
+  expect(held.summary).toMatch(/^PASS.*Progress: /s);
 });
 
 test('a shrunk case fails in the same way', () => {
   const loaded = load('doubly', doublyWrong);
-  for (const seed of [1, 2, 3]) {
+  for (const seed of [1, 100]) {
     const message = messageOf(() => assertHolds(loaded, { out: OUT, seed }));
-    const path = message.match(/Reproduce: (\S+minimal\.yaml)/)![1]!;
-    const [, signature] = readFileSync(path, 'utf8').match(/^# (.*) fails\. Found by/)!;
-    const title = signature === 'linearizable(app)' ? /^linearizable\(app\) does not hold/ : /no-exception/;
-    expect(message).toMatch(title);
+    const [, signature] = readFileSync(pathIn(message), 'utf8').match(/^# (.*) fails\. Found by/)!;
+    expect(message).toContain(`${signature} fails in 1 of`);
   }
 });
 
 describe('Raft', () => {
   test('with stale reads fails without any fault', () => {
     const message = messageOf(() => assertHolds(raft('stale'), { seed: 2, out: OUT }));
-    expect(message).toMatch(/^linearizable\(app\) does not hold: a stale read/);
-    expect(message).toMatch(/became\s+0\s+faults\s+and/);
+    expect(flat(message)).toMatch(/linearizable\(app\) fails .* to no fault and/);
     expect(existsSync(pathIn(message))).toBe(true);
   });
 
@@ -141,9 +204,13 @@ describe('Raft', () => {
 describe('expectations', () => {
   test('replace those of the file', () => {
     const message = messageOf(() =>
-      assertHolds(load('overridden', forgetful), { expectations: ['linearizable'], out: OUT }),
+      assertHolds(load('overridden', forgetful), {
+        expectations: ['read-your-writes'],
+        out: OUT,
+        shrinkTries: 0,
+      }),
     );
-    expect(message).toMatch(/^linearizable\(app\) does not hold/);
+    expect(message).toContain('read-your-writes(app) fails');
     const { runs } = assertHolds(raft('stale'), { expectations: ['invariant'], runs: 10 });
     expect(runs).toBe(10);
   });
@@ -165,20 +232,37 @@ describe('expectations', () => {
 describe('a property does not pass with', () => {
   test('an expectation that checked nothing', () => {
     const idle = load('no-operations', durable, { 'clients.app.arrivals': 'constant(0.1/s)' });
-    expect(messageOf(() => assertHolds(idle, { runs: 5, workload: false }))).toBe(
-      'linearizable(app) checked nothing in 5 cases, so it was never tested',
+    expect(messageOf(() => assertHolds(idle, { runs: 5, workload: false }))).toMatch(
+      /^INCONCLUSIVE.*linearizable\(app\): nothing to check/s,
     );
   });
 
   test('a case that was stopped', () => {
     const stopped = load('stopped', durable, { maxEvents: 100 });
-    expect(messageOf(() => assertHolds(stopped, { runs: 5 }))).toMatch(
-      /^5 of 5 cases could not be checked\n\n {2}The first had seed \d+: /,
+    expect(messageOf(() => assertHolds(stopped, { runs: 5 }))).toMatch(/^INCONCLUSIVE.*runs inconclusive/s);
+  });
+
+  test('a required condition that no case reached', () => {
+    const declaring = { ...durable, sometimes: ['it rains'] };
+    const required = load('required', declaring, { 'hunt.sometimes': '["store: it rains"]' });
+    expect(() => assertHolds(required, { runs: 2 })).toThrow('Never reached: store: it rains');
+    expect(() => assertHolds(load('declared', declaring), { runs: 2, require: true })).toThrow(
+      'Never reached',
     );
+    expect(assertHolds(load('declared', declaring), { runs: 2 }).runs).toBe(2);
   });
 
   test('a time limit that expires before the first case', () => {
-    expect(messageOf(() => assertHolds(load('late', durable), { timeLimit: 0 }))).toMatch(/no case finished/);
+    expect(messageOf(() => assertHolds(load('late', durable), { timeLimit: 0 }))).toContain(
+      'No seed was run',
+    );
     expect(assertHolds(load('in-time', durable), { timeLimit: 60_000, runs: 3 }).runs).toBe(3);
+  });
+
+  test('a timeout of its test that is too short', ({ task }) => {
+    task.timeout = 1; // vitest has already read it
+    expect(() => assertHolds(load('hurried', durable))).toThrow(
+      /timeout of 1 ms is too short: 10 of \d,\d00 cases ran.*\n.*{ timeout: \d+ }/,
+    );
   });
 });

@@ -21,8 +21,8 @@ import {
   crdtSet,
 } from '../../../models/replication/multi-leader/crdts.js';
 import type { Resolution } from '../../../models/replication/multi-leader/resolution.js';
-import { runDetailsOf } from '../../../src/host/testing/run-details.js';
 import type { Json } from '../../../src/model/index.js';
+import { runDetailsOf } from '../../support/run-details.js';
 import {
   counterMergedBySum,
   listWithoutOrder,

@@ -84,7 +84,7 @@ describe('a violation is detected for', () => {
       'read-your-writes(app)',
     ],
   ] as const)('%s', { timeout: 60_000 }, (_name, settings, expectation) => {
-    fails(FILE, settings, [expectation]).toThrow(`${expectation} does not hold`);
+    fails(FILE, settings, [expectation]).toThrow(`${expectation} fails in`);
   });
 
   // A client reads a write that is still in flight and then overwrites it. Without blocking read repair, reads are
@@ -106,7 +106,7 @@ describe('a violation is detected for', () => {
 
   test('sloppy quorums', { timeout: 60_000 }, () => {
     const settings = { 'nodes.db.count': '5', [param('sloppy')]: 'true' };
-    fails(FILE, settings, ['read-your-writes(app)']).toThrow('read-your-writes(app) does not hold');
+    fails(FILE, settings, ['read-your-writes(app)']).toThrow('read-your-writes(app) fails in');
   });
 
   test('read repair that resurrects deletes', { timeout: 60_000 }, () => {
@@ -115,6 +115,6 @@ describe('a violation is detected for', () => {
 
   test('replicas that are never repaired', { timeout: 60_000 }, () => {
     const settings = { [param('antiEntropy')]: 'none', [param('hintedHandoff')]: 'false' };
-    fails(FILE, settings, ['converges(db) within 2.5s']).toThrow('converges(db) within 2.5s does not hold');
+    fails(FILE, settings, ['converges(db) within 2.5s']).toThrow('converges(db) within 2.5s fails in');
   });
 });

@@ -1,9 +1,9 @@
 /** Clock offset, drift and jumps, and their effect on timers. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runDetailsOf } from '../../../src/host/testing/run-details.js';
 import { scheduleFaults } from '../../../src/sim/faults/schedule.js';
 import { createClock } from '../../../src/sim/world/clock.js';
+import { runDetailsOf } from '../../support/run-details.js';
 import { all, constant, createWorld, fault, MS, modelOf } from '../../support/world.js';
 
 const S = 1000 * MS;

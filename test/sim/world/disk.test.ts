@@ -1,10 +1,10 @@
 /** Disks: what survives a crash, the order in which syncs complete, and the effect of disk faults. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runDetailsOf } from '../../../src/host/testing/run-details.js';
 import { createStreams } from '../../../src/kernel/random.js';
 import { createDisk, type DiskCondition, type NodeDisk } from '../../../src/sim/world/disk.js';
 import { crash, start } from '../../../src/sim/world/lifecycle.js';
+import { runDetailsOf } from '../../support/run-details.js';
 import { at, type Ctx, constant, createWorld, MS, modelOf } from '../../support/world.js';
 
 type Write =

@@ -2,8 +2,8 @@
 import { inspect } from 'node:util';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { runDetailsOf } from '../../../src/host/testing/run-details.js';
 import { withPersisted } from '../../../src/sim/world/snapshot.js';
+import { runDetailsOf } from '../../support/run-details.js';
 
 interface Holder {
   persisted: unknown;

@@ -12,13 +12,14 @@ import { caseCommand, type HuntRequest, runHunt } from '../../../experiment/hunt
 import { hasChecks } from '../../../experiment/hunt/tracker.js';
 import type { Runner } from '../../../experiment/run/runs.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
+import { withRecurrences } from '../../files/regressions.js';
 import { openForHunt } from '../../files/scenario-file.js';
 import { type CiOptions, sourceOf } from '../ci.js';
 import { eachFile } from '../each-file.js';
 import { UsageError } from '../exit.js';
 import { openCheckpoints } from '../hunt/checkpoint.js';
 import { type FailureOptions, reportFailures } from '../hunt/failures.js';
-import { replayCorpus } from '../hunt/regressions.js';
+import { testCorpus } from '../hunt/regressions.js';
 import { createOutput, type Version } from '../output.js';
 import { openResultFolders } from '../result-folders.js';
 import { hashOf, homeOf, originOf, slug, withReport } from '../results.js';
@@ -62,10 +63,12 @@ async function huntFile(
     );
   const home = homeOf(options.out, file);
   using folders = openResultFolders(home, [source], options);
-  const regressions = await replayCorpus(file, loaded, options.corpus, runner);
+  const past = await testCorpus(file, loaded, options.corpus, runner);
+  const regressions = past.map(({ result }) => result);
+  const hasRecurred = regressions.some(({ verdict }) => verdict === 'fail');
   const request = { ...options, settings, ...(options.runs !== undefined && { seeds: options.runs }) };
   const deadline = performance.now() + (options.for ?? Infinity);
-  const hunted = await runHunt(source, loaded, request, regressions, runner, (all) =>
+  const hunted = await runHunt(source, loaded, request, hasRecurred, runner, (all) =>
     openCheckpoints(home, options.resume === true, all),
   );
   const remaining = { ...request, for: deadline - performance.now() };
@@ -79,29 +82,21 @@ async function huntFile(
   const output = createOutput(options, first);
   if (options.shrink && search.found.length > 0)
     output.show({
-      result: hunted.result(new Map(), sourceDigest),
+      result: hunted.result({ regressions, minimals: new Map(), source: sourceDigest }),
       // The folder that is wanted may hold the shrunk result of an earlier command.
       place: placeOf(['found']),
       text: foundSummary(caseCommand(file, search.found[0]!.outcome.seed, request, runner.options)),
     });
-  const { place, minimals, notRepeated, replays, contents } = await reportFailures(
-    hunted,
-    placeOf,
-    options,
-    runner,
-  );
-  const plain = hunted.result(minimals, sourceDigest);
-  const failures = plain.failures.map((each) => {
-    const how = notRepeated.get(each.signature);
-    return how === undefined ? each : { ...each, notRepeated: how };
-  });
-  const found = { ...plain, failures };
+  const { place, minimals, replays, contents } = await reportFailures(hunted, placeOf, options, runner);
+  const recurred = withRecurrences(past, place.path);
+  const found = hunted.result({ regressions: recurred.regressions, minimals, source: sourceDigest });
+  const { failures } = found;
   markVerdictFinal();
   const versionOf = (result: HuntResult): Version<HuntResult> => ({
     result,
     place,
     text: huntSummary,
-    replays,
+    replays: new Map([...recurred.replays, ...replays]),
     contents: async () =>
       withReport(await contents(), options, ({ renderHunt }) =>
         renderHunt(result, {
@@ -110,7 +105,12 @@ async function huntFile(
         }),
       ),
   });
-  if (!options.advice || failures.length === 0 || notRepeated.size > 0 || shard !== undefined)
+  if (
+    !options.advice ||
+    failures.length === 0 ||
+    failures.some((each) => each.notRepeated) ||
+    shard !== undefined
+  )
     return output.finish(versionOf(found));
   await output.write(versionOf(found));
   const advised = await adviseHunt(source, remaining, found, runner, {

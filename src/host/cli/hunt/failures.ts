@@ -4,17 +4,12 @@ import { join, relative } from 'node:path';
 import type { Minimal } from '../../../analysis/results/hunt.js';
 import type { NotRepeated } from '../../../analysis/results/uncontrolled.js';
 import { createExperiment, type Experiment } from '../../../experiment/experiment.js';
-import { generateScenario } from '../../../experiment/hunt/generate.js';
-import { lostMemoryIn } from '../../../experiment/hunt/lost-memory.js';
-import { type Minimised, minimalText, minimise } from '../../../experiment/hunt/minimal.js';
-import { repeatCase } from '../../../experiment/hunt/repeat.js';
+import { confirmedMinimum, counterexampleOf } from '../../../experiment/hunt/counterexample.js';
+import { type Minimised, minimalText } from '../../../experiment/hunt/minimal.js';
 import type { Hunted } from '../../../experiment/hunt/run.js';
 import type { Found } from '../../../experiment/hunt/tracker.js';
-import { hasRealServer, RealServerDiffers } from '../../../experiment/run/determinism/unrepeatable-runs.js';
-import { networkConditionsOf } from '../../../experiment/run/network-conditions.js';
 import type { Runner } from '../../../experiment/run/runs.js';
 import { runOne } from '../../../experiment/run-one.js';
-import { quoted } from '../../../kernel/text.js';
 import type { Models } from '../../../scenario/source.js';
 import { ABANDONED, interruptible, readyToInterrupt } from '../../executors/interrupts.js';
 import { modelPathFrom } from '../../files/model-files.js';
@@ -41,33 +36,31 @@ export async function reportFailures(
   runner: Runner,
 ): Promise<{
   readonly place: Place;
-  readonly minimals: ReadonlyMap<string, Minimal>;
-  /** The failures that do not replay, by signature. They get no files. */
-  readonly notRepeated: ReadonlyMap<string, NotRepeated>;
+  /** By signature. A failure that does not replay gets no files. */
+  readonly minimals: ReadonlyMap<string, Minimal | NotRepeated>;
   readonly replays: Contents;
   /** Draws the reports on its first call. */
   contents(): Promise<Contents>;
 }> {
   const { file, models, search, rerun: foundBy } = hunted;
   const { version } = runner;
-  const minimals = new Map<string, Minimal>();
+  const minimals = new Map<string, Minimal | NotRepeated>();
   const replays: Contents = new Map();
   const reports = new Map<string, () => Promise<Contents>>();
-  const notRepeated = new Map<string, NotRepeated>();
   const all: (Minimised & { readonly i: number })[] = [];
   for (const [i, found] of search.found.entries()) {
     await readyToInterrupt();
     if (runner.stopped) break;
     try {
-      const shrunk = interruptible(() => confirmedMinimum(hunted, found, options, runner));
-      if (typeof shrunk === 'string') notRepeated.set(found.signature, shrunk);
+      const shrunk = interruptible(() => shrinkFailure(hunted, found, options, runner));
+      if (typeof shrunk === 'string') minimals.set(found.signature, shrunk);
       else all.push({ ...shrunk, i });
     } catch (error) {
       if (error !== ABANDONED) throw error;
     }
   }
   const isFinished =
-    all.length + notRepeated.size === search.found.length && all.every(({ minimal }) => minimal.finished);
+    all.length + minimals.size === search.found.length && all.every(({ minimal }) => minimal.finished);
   const place = placeOf(isFinished ? undefined : all.map(({ minimal }) => minimal.digest));
   const folder = place.path;
   for (const { i, ...minimised } of all) {
@@ -75,44 +68,20 @@ export async function reportFailures(
     const name = i === 0 ? 'minimal.yaml' : `minimal-${i + 1}.yaml`;
     const scenario = relative('', join(folder, name));
     const replayed = await replayOf(minimised, models, scenario, runner);
-    const difference = differenceOf(minimised, replayed, models);
-    if (difference !== undefined) {
-      notRepeated.set(signature, difference);
-      continue;
-    }
-    const modelPath = (model: string) => modelPathFrom(folder, file, model);
-    replays.set(name, minimalText(minimised, models, { foundBy, version, signature, modelPath }));
     const report = `failure-${i + 1}`;
-    reports.set(report, () => contentsOf({ scenario: minimised.scenario, models }, replayed, options));
     const files = {
       scenario,
       ...(options.report && { report: relative('', join(folder, report, 'report.html')) }),
     };
-    const replay = `foretell replay ${quoted(scenario)}`;
-    const network = networkConditionsOf(minimised.scenario.network);
-    const chain = replayed.report.detail.failure?.chain ?? [];
-    const { cause } = replayed.result;
-    const isIndirect =
-      cause?.indirect && cause.faults.length + cause.alternatives.length === minimised.minimal.faults.length;
-    const lostMemory = lostMemoryIn(minimised, signature, hunted.cases, models, runner.options);
-    minimals.set(signature, {
-      ...minimised.minimal,
-      ...(lostMemory && { lostMemory }),
-      ...(isIndirect && { indirect: true }),
-      network,
-      chain,
-      replay,
-      files,
-    });
+    const described = counterexampleOf(hunted, signature, minimised, replayed.report, files);
+    minimals.set(signature, described);
+    if (typeof described === 'string') continue;
+    const modelPath = (model: string) => modelPathFrom(folder, file, model);
+    replays.set(name, minimalText(minimised, models, { foundBy, version, signature, modelPath }));
+    reports.set(report, () => contentsOf({ scenario: minimised.scenario, models }, replayed, options));
   }
   let drawn: Promise<Contents> | undefined;
-  return {
-    place,
-    minimals,
-    notRepeated,
-    replays,
-    contents: () => (drawn ??= inFolders(reports)),
-  };
+  return { place, minimals, replays, contents: () => (drawn ??= inFolders(reports)) };
 }
 
 /** Texts in parts can be read only once, so they are copied. */
@@ -127,61 +96,22 @@ async function inFolders(reports: ReadonlyMap<string, () => Promise<Contents>>):
   return contents;
 }
 
-/**
- * Shrinks a failure. If its run used something that the seed does not determine, both its case and the shrunk case must
- * replay several times. For other failures, the runs for the report are confirmation enough.
- */
-function confirmedMinimum(
-  hunted: Hunted,
-  found: Found,
-  options: FailureOptions,
-  runner: Runner,
-): Minimised | NotRepeated {
-  const { cases, models } = hunted;
-  const { signature, outcome } = found;
-  const drawn = generateScenario(cases, models, outcome.seed);
-  const ofCase =
-    outcome.uncontrolled &&
-    repeatCase(drawn, models, { ...found, digest: outcome.digest, events: outcome.events }, runner.options);
-  if (ofCase !== undefined) return ofCase;
-  try {
-    const minimised = shrinkFailure(hunted, found, options, runner);
-    const { scenario, minimal } = minimised;
-    if (outcome.uncontrolled === undefined || minimal.tried === 0) return minimised;
-    return (
-      repeatCase(scenario, models, { signature, explanation: minimal.explanation }, runner.options) ??
-      minimised
-    );
-  } catch (error) {
-    if (error instanceof RealServerDiffers) return 'passes';
-    throw error;
-  }
-}
-
-/** Compares the runs for the report with the run that failed. Only a real server may make them differ. */
-function differenceOf(
-  { scenario, minimal }: Minimised,
-  { result }: Experiment,
-  models: Models,
-): NotRepeated | undefined {
-  if (!hasRealServer(scenario, models)) return undefined;
-  if (result.verdict !== 'fail') return 'passes';
-  return result.notRepeated ?? (result.digest === minimal.digest ? undefined : 'differs');
-}
-
 function shrinkFailure(
-  { file, models, cases }: Hunted,
+  hunted: Hunted,
   found: Found,
   { shrink, shrinkFor }: FailureOptions,
   runner: Runner,
-): Minimised {
-  const progress = runner.progress({ label: `${file}: shrinking ${found.signature}`, runs: undefined });
+): Minimised | NotRepeated {
+  const progress = runner.progress({
+    label: `${hunted.file}: shrinking ${found.signature}`,
+    runs: undefined,
+  });
   const inTime = runner.within(shrink ? shrinkFor : 0);
   const goOn = (tried: number) => {
     progress.update(tried);
     return inTime();
   };
-  const minimised = minimise(cases, models, found, { ...runner.options, goOn });
+  const minimised = confirmedMinimum(hunted, found, goOn);
   progress.end();
   return minimised;
 }

@@ -7,7 +7,7 @@ import { UNORDERED } from '../../../../src/analysis/check/objects/queue/patterns
 import { unorderedQueue } from '../../../../src/analysis/check/objects/queue.js';
 import { ILLEGAL } from '../../../../src/analysis/check/objects/specification.js';
 import type { Operation } from '../../../../src/analysis/history/history.js';
-import { runDetailsOf } from '../../../../src/host/testing/run-details.js';
+import { runDetailsOf } from '../../../support/run-details.js';
 import { isLinearizable } from '../oracle.js';
 import type { WildHistory } from '../wild-queue.js';
 import { wildQueueHistory } from '../wild-queue.js';

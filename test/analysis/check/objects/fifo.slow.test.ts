@@ -8,7 +8,7 @@ import { queue, unorderedQueue } from '../../../../src/analysis/check/objects/qu
 import { ILLEGAL, type Specification } from '../../../../src/analysis/check/objects/specification.js';
 import { createValueCodes } from '../../../../src/analysis/check/objects/value.js';
 import type { Json, Operation } from '../../../../src/analysis/history/history.js';
-import { runDetailsOf } from '../../../../src/host/testing/run-details.js';
+import { runDetailsOf } from '../../../support/run-details.js';
 import { atomicHistory, randomFrom, withOneResponseChanged } from '../atomic.js';
 import { atomicSequence } from '../atomic-objects.js';
 import { isLinearizable, knownAt } from '../oracle.js';

@@ -3,9 +3,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { EventDigest } from '../../../../src/experiment/run/determinism/event-digest.js';
-import { runDetailsOf } from '../../../../src/host/testing/run-details.js';
 import type { Discipline } from '../../../../src/kernel/discipline.js';
 import type { Resource } from '../../../../src/model/index.js';
+import { runDetailsOf } from '../../../support/run-details.js';
 import { drive, type Job } from './drive.js';
 import { fluid, stepByStep } from './reference.js';
 

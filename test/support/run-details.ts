@@ -1,10 +1,10 @@
 /** Runs a synchronous property of fast-check, and returns what happened instead of throwing. */
 import * as fc from 'fast-check';
-import { invariant } from '../../kernel/invariant.js';
+import { invariant } from '../../src/kernel/invariant.js';
 
 /**
  * `fc.assert` returns a promise, but has already finished if the predicate and the plugins are synchronous. Callers therefore
- * have no `await` to forget. The documentation does not promise this, so the package includes its own copy of fast-check.
+ * have no `await` to forget. The documentation does not promise this, so it is checked here.
  */
 export function runDetailsOf<Values>(
   property: fc.Property<Values>,
