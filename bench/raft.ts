@@ -9,7 +9,7 @@
 import { readFileSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
 import { raft } from '../models/consensus/raft.js';
-import { linearizableObject } from '../src/analysis/check/linearizable-object.js';
+import { linearizableIn } from '../src/analysis/check/linearizable-object.js';
 import { simulate } from '../src/experiment/run/simulate.js';
 import { summarise } from '../src/experiment/run/summary.js';
 import { parseScenario } from '../src/host/builtin.js';
@@ -32,7 +32,7 @@ for (let i = 0; i < runs + WARM_UP; i++) {
   const began = performance.now();
   const { record } = simulate(scenario, models, { seed: String(i) });
   const simulated = performance.now();
-  summarise(scenario, record, linearizableObject);
+  summarise(scenario, record, linearizableIn(new Map()));
   if (i < WARM_UP) continue;
   simulating.push(simulated - began);
   checked.push(performance.now() - began);

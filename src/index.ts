@@ -15,6 +15,7 @@ export { steadinessText } from '../reports/steadiness-text.js';
 export { checkCountingHistory } from './analysis/check/counting/from-text.js';
 export { checkLinearizable } from './analysis/check/linearizability.js';
 export { specificationOf } from './analysis/check/objects/index.js';
+export { defineSpecification } from './analysis/check/objects/own.js';
 export { ILLEGAL, type Specification } from './analysis/check/objects/specification.js';
 export { readEdnHistory } from './analysis/history/edn.js';
 export { readJsonlHistory } from './analysis/history/jsonl.js';

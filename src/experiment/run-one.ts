@@ -1,6 +1,6 @@
 /** One run of an experiment as a pure function of scenario, models and seed. Every executor calls it. */
 
-import { linearizableObject } from '../analysis/check/linearizable-object.js';
+import { linearizableIn } from '../analysis/check/linearizable-object.js';
 import { seriesOf } from '../analysis/record/series.js';
 import type { RunRecord } from '../analysis/run-record.js';
 import { invariant } from '../kernel/invariant.js';
@@ -92,7 +92,7 @@ export function evaluateRecord(
   const summary = summarise(
     scenario,
     withMonthlyCosts(record, scenario, models, options),
-    linearizableObject,
+    linearizableIn(models),
     disturbanceOf(scenario, record, models, options),
     (metrics) => runTrials({ scenario, models }, metrics, { ...options, seed: record.seed }),
   );
@@ -107,7 +107,7 @@ export function evaluateRecord(
       ...withEpisodes(withImpact(summary, scenario, record), scenario, models, record, options),
       ...(record.duringOutages && {
         duringOutages: record.duringOutages.map((each, i) =>
-          summarise(outagesOf(scenario)[i]!.scenario, each, linearizableObject),
+          summarise(outagesOf(scenario)[i]!.scenario, each, linearizableIn(models)),
         ),
       }),
     },

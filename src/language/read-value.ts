@@ -60,6 +60,7 @@ function read(given: Expression, spec: Setting, place: Place): Read<unknown> {
     case 'name':
       return given.kind === 'word' ? ok(text) : wrong();
     case 'choice': {
+      if (spec.orPath && /^\.\.?\//.test(text)) return ok(text);
       const name = withVersion(text, options!);
       return options!.includes(name) ? ok(name) : wrong(didYouMean(text, options!));
     }

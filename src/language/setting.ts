@@ -74,6 +74,8 @@ export interface Setting {
   readonly none?: number;
   /** A keyword that is allowed in place of a value, such as `auto`. */
   readonly or?: string;
+  /** Whether a `choice` may also be the relative path of a module. */
+  readonly orPath?: true;
   /** Whether it has several values: a key takes a list of at least one, and an option may be repeated. */
   readonly repeats?: true;
   /** The keys of a `mapping`. */

@@ -104,7 +104,7 @@ export type {
   Router,
   StoredEntry,
 } from './model.js';
-export { defineModel, OWN_QUEUE } from './model.js';
+export { defineModel, messages, OWN_QUEUE } from './model.js';
 export type { Monitor, MonitoredGroup, RecordMeasure, Violation } from './monitor.js';
 export type { ModelTypes } from './names.js';
 export type { OperationKinds } from './operations.js';

@@ -176,8 +176,11 @@ export interface Assumptions {
   readonly never?: readonly FaultKind[];
   /** Largest relative error of a clock's rate; no limit if omitted. */
   readonly clockDriftMax?: number;
-  /** How many members may fail permanently while the rest still make progress and agree. The default is a minority. */
-  readonly goneMax?: number;
+  /**
+   * How many members may fail permanently while the rest still make progress and agree. The default is a minority. Hunts
+   * check `eventually` while members stay down only if this is stated.
+   */
+  readonly goneMax?: number | 'minority';
   /**
    * How many members may be down or recovering at the same time; see `Model.isRecovering`. `minority` is f of 2f + 1
    * members. There is no limit if it is omitted.
@@ -407,6 +410,8 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly isAheadOf?: (voter: T['state'], candidate: T['state']) => boolean;
   /** The real code that the nodes run. Foretell sets it for a file that a scenario names as `code` or `driver`. */
   readonly program?: Program;
+  /** The sequential specification that the model's file exports. Foretell sets it, for a file that a scenario names as `object`. */
+  readonly specification?: { readonly functions: readonly string[] };
   /** Creates the monitor that checks the group's invariants. It is called once per run. */
   readonly monitor?: (group: MonitoredGroup<T>) => Monitor<T>;
 }
@@ -415,10 +420,13 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
 // biome-ignore lint/suspicious/noExplicitAny: a registry holds models of different types; the simulator pairs each state with its own model
 export type AnyModel = Model<any>;
 
+/** Declares the messages of a model for {@link defineModel}: `messages: messages<{ kind: 'vote'; term: number } | { kind: 'tick' }>()`. */
+export const messages = <M extends Message>(): readonly M[] => [];
+
 /**
  * Type-checks a model and returns it unchanged. Put the declarations before `init` and `on`, because TypeScript infers
- * the names in that order. A model with custom message types does not use this function, and declares its types
- * explicitly: `const cache: Model<Cache> = { … }`.
+ * the names in that order. A model whose helper functions take `ctx` declares its types instead:
+ * `const cache: Model<Cache> = { … }`.
  */
 export const defineModel = <
   const P extends ParamsSpec,
@@ -427,19 +435,20 @@ export const defineModel = <
   Resource extends string = never,
   Condition extends string = never,
   Rule extends string = never,
+  Own extends Message = never,
 >(
   model: Model<
     {
       readonly params: P;
       readonly state: State;
-      readonly messages: Request;
+      readonly messages: Request | NoInfer<Own>;
       readonly measures: Measure;
       readonly resources: Resource;
       readonly conditions: Condition;
       readonly rules: Rule;
     },
     P
-  >,
+  > & { readonly messages?: readonly Own[] },
 ) => model;
 
 /** The `sometimes` conditions that are possible with these parameters. */

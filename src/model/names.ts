@@ -26,9 +26,9 @@ export interface ModelTypes {
   readonly sends?: Message;
   readonly measures?: string;
   readonly resources?: string;
-  /** The names of the model's `sometimes` conditions. */
+  /** The names of the model's `sometimes` conditions. If omitted, a misspelt name is found only when it is reached. */
   readonly conditions?: string;
-  /** The names of the model's invariants. */
+  /** The same for the names of its invariants. */
   readonly rules?: string;
 }
 
@@ -41,5 +41,5 @@ export type MessagesOf<T> = IfAny<T, Unknown, T extends { messages: infer M exte
 export type SentBy<T> = T extends { sends: infer M extends Message } ? M : never;
 export type MeasuresOf<T> = T extends { measures: infer Name extends string } ? Name : never;
 export type ResourcesOf<T> = T extends { resources: infer Name extends string } ? Name : never;
-export type ConditionsOf<T> = T extends { conditions: infer Name extends string } ? Name : never;
-export type RulesOf<T> = T extends { rules: infer Name extends string } ? Name : never;
+export type ConditionsOf<T> = T extends { conditions: infer Name extends string } ? Name : string;
+export type RulesOf<T> = T extends { rules: infer Name extends string } ? Name : string;

@@ -281,7 +281,7 @@ function readScenario(outer: ScenarioContext, root: Node, options: ParseOptions)
     sketch,
     readTrafficPrices(context, top.part('network').part('price')),
   );
-  const clients = readClients(context, sketch, nodes, end);
+  const clients = readClients(context, sketch, nodes, end, options.models);
   const network = readNetwork(context, top.part('network'), sketch.groups);
   const { faults, recurring } = readFaults(
     context,

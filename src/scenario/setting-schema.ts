@@ -78,6 +78,7 @@ function valueSchema(setting: Setting, keywords: OwnKeywords): Schema {
       return { type: 'string' };
     case 'choice': {
       const names = [...new Set(options.flatMap((each) => [each.split('@')[0]!, each]))];
+      if (setting.orPath) return { anyOf: [{ enum: names }, { type: 'string', pattern: '^\\.\\.?/' }] };
       // YAML reads an unquoted 1 as a number.
       return { enum: [...names, ...names.filter((name) => /^\d+$/.test(name)).map(Number)] };
     }

@@ -1,6 +1,6 @@
 /** Runs the text of a scenario once, and evaluates its expectations. */
 
-import { linearizableObject } from '../../src/analysis/check/linearizable-object.js';
+import { linearizableIn } from '../../src/analysis/check/linearizable-object.js';
 import { simulate } from '../../src/experiment/run/simulate.js';
 import { summarise } from '../../src/experiment/run/summary.js';
 import { parseScenario } from '../../src/host/builtin.js';
@@ -19,6 +19,6 @@ export function evaluated(text: string, settings: Settings = {}, models = builti
   const { scenario } = read;
   const { record } = simulate(scenario, models, { seed: '1', freeze: true });
   if (record.violations.length > 0) throw new Error(JSON.stringify(record.violations));
-  const { evaluations, metrics } = summarise(scenario, record, linearizableObject);
+  const { evaluations, metrics } = summarise(scenario, record, linearizableIn(new Map()));
   return { scenario, record, metrics, evaluations, verdicts: evaluations.map(({ verdict }) => verdict) };
 }

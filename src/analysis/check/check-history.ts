@@ -38,6 +38,8 @@ import { isRead, writtenBy } from './sessions/history.js';
 export interface CheckHistoryOptions extends ReadOptions {
   /** One of {@link OBJECT_NAMES}. */
   readonly model: string;
+  /** The user's own data type. `model` is then only its name in messages. */
+  readonly specification?: Specification;
   /** The initial state, which applies to every key. */
   readonly initial?: Json;
   /** Whether the initial state is unknown; see `check-history/initial-state.ts`. */
@@ -151,10 +153,10 @@ function readAndEvaluate<R extends CheckOutcome>(
   evaluate: Checker<R>,
 ): Checked<R> {
   const { model: name } = options;
-  if (!isObjectName(name)) return rejected(`one of the models ${OBJECT_NAMES.join(', ')}`, name);
   const read = typeof text === 'string' ? readHistory(text, options) : text;
   const nullReads = nullReadsOf(read.events, options);
-  const spec = specificationOf(name, nullReads);
+  const spec = isObjectName(name) ? specificationOf(name, nullReads) : options.specification;
+  if (spec === undefined) return rejected(`one of the models ${OBJECT_NAMES.join(', ')}`, name);
   const failed = options.failed ?? 'dropped';
   const keyed = isKeyed(name, read, options.keyed ?? 'auto');
   const writesReturn = name === 'write-once-register';

@@ -1,23 +1,31 @@
-/** Checks linearizability of built-in object types, for expectations. */
+/** Checks linearizability of an object type, for expectations. */
 import type { Operation } from '../history/history.js';
 import { isObjectName, OBJECT_NAMES } from '../history/object-names.js';
 import type { LinearizabilityCheck, LinearizabilityOutcome } from './evaluation.js';
 import { checkLinearizable } from './linearizability.js';
 import { specificationOf } from './objects/index.js';
+import type { Specification } from './objects/specification.js';
 
-/** Checks linearizability for the named object type. The operations must be sorted by invocation. */
-export const linearizableObject: LinearizabilityCheck = (operations, object) => {
-  if (!isObjectName(object)) return unknown(`there is no object "${object}"`);
-  const spec = specificationOf(object);
-  const unsupported = operations.find(({ f }) => !spec.functions.includes(f));
-  if (unsupported !== undefined) {
-    const known = spec.functions.join(', ');
-    return unknown(`a ${object} has no operation ${unsupported.f}, only ${known}${fitting(operations)}`);
-  }
-  const { verdict, checked, reason, failure } = checkLinearizable(operations, spec);
-  const window = failure?.window.map(({ id }) => id) ?? [];
-  return { verdict, checked, explanation: failure?.explanation ?? reason ?? '', window };
-};
+/** The modules of a scenario by their paths. */
+type Modules = ReadonlyMap<string, { readonly specification?: object }>;
+
+/** Checks linearizability for an object type, by its name or path. The operations must be sorted by invocation. */
+export const linearizableIn =
+  (modules: Modules): LinearizabilityCheck =>
+  (operations, object) => {
+    const spec = isObjectName(object)
+      ? specificationOf(object)
+      : (modules.get(object)?.specification as Specification | undefined);
+    if (spec === undefined) return unknown(`there is no object "${object}"`);
+    const unsupported = operations.find(({ f }) => !spec.functions.includes(f));
+    if (unsupported !== undefined) {
+      const known = spec.functions.join(', ');
+      return unknown(`a ${spec.name} has no operation ${unsupported.f}, only ${known}${fitting(operations)}`);
+    }
+    const { verdict, checked, reason, failure } = checkLinearizable(operations, spec);
+    const window = failure?.window.map(({ id }) => id) ?? [];
+    return { verdict, checked, explanation: failure?.explanation ?? reason ?? '', window };
+  };
 
 /** Builds a hint that lists the object types that support all of these operations. */
 function fitting(operations: readonly Operation[]): string {

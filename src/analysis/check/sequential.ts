@@ -50,7 +50,8 @@ const ROUNDS_MAX = 16;
 /** Checks operations, which must be sorted by invocation. */
 export function checkSequential(operations: readonly Operation[], options: SequentialOptions): SessionResult {
   const { object } = options;
-  if (!isObjectName(object)) return undecided(`there is no object "${object}"`);
+  if (!isObjectName(object))
+    return undecided(`sequential consistency is checked only for built-in objects, not for ${object}`);
   const { of = () => true } = options;
   const checked = operations.filter((each) => each.outcome !== 'fail' && of(each)).length;
   try {

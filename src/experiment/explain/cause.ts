@@ -5,7 +5,7 @@
  */
 
 import type { Evaluation } from '../../analysis/check/evaluation.js';
-import { linearizableObject } from '../../analysis/check/linearizable-object.js';
+import { linearizableIn } from '../../analysis/check/linearizable-object.js';
 import { formatCount, formatRatio } from '../../analysis/format.js';
 import { resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
 import { type Cause, indirectText } from '../../analysis/results/cause.js';
@@ -166,7 +166,7 @@ async function neededNetwork(
 /** Summarises the shown run without evaluating its expectations. */
 function summaryOf({ scenario, models, runner }: Setup, record: RunRecord) {
   const disturbance = disturbanceOf(scenario, record, models, runner.options);
-  return summarise({ ...scenario, expect: [], observe: [] }, record, linearizableObject, disturbance);
+  return summarise({ ...scenario, expect: [], observe: [] }, record, linearizableIn(models), disturbance);
 }
 
 function describe(

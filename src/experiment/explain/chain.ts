@@ -4,7 +4,7 @@
  * The run is repeated with a journal. A report has each step in full, and a terminal the most important ones in one line
  * each. Nothing here depends on a particular protocol.
  */
-import { linearizableObject } from '../../analysis/check/linearizable-object.js';
+import { linearizableIn } from '../../analysis/check/linearizable-object.js';
 import type { Chain } from '../../analysis/results/chain.js';
 import { STEPS_MAX } from '../../analysis/results/chain-limits.js';
 import { type RunRecord, untilFinalReads } from '../../analysis/run-record.js';
@@ -118,7 +118,7 @@ function actionsIfPassing(
   const expect = [...scenario.expect, ...scenario.observe].filter(
     (each) => each.text === expectation && isCorrectness(each),
   );
-  const { evaluations } = summarise({ ...scenario, expect, observe: [] }, record, linearizableObject);
+  const { evaluations } = summarise({ ...scenario, expect, observe: [] }, record, linearizableIn(models));
   // As in a hunt, a case with nothing to check is not a failure.
   if (evaluations.some(({ verdict, checked }) => verdict !== 'pass' && checked > 0)) return undefined;
   const { steps, lines, nodes } = contents();

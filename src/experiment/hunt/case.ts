@@ -6,7 +6,7 @@
  */
 
 import type { Evaluation } from '../../analysis/check/evaluation.js';
-import { linearizableObject } from '../../analysis/check/linearizable-object.js';
+import { linearizableIn } from '../../analysis/check/linearizable-object.js';
 import type { Disturbance } from '../../analysis/check/recovery.js';
 import { emptyMetrics } from '../../analysis/metrics/metrics.js';
 import type { Activity, HuntResult } from '../../analysis/results/hunt.js';
@@ -104,9 +104,9 @@ export function runCase(
   addExercised(scenario, record, exercised);
   return evaluated(
     scenario,
+    models,
     record,
     needsDisturbance ? disturbanceOf(scenario, record, models, options) : undefined,
-    recoveryOf(scenario, models),
     [...exercised],
   );
 }
@@ -115,9 +115,9 @@ export type CaseOptions = Pick<SimulateOptions, 'onSend' | 'queue' | 'shuffleTie
 
 function evaluated(
   scenario: Scenario,
+  models: Models,
   record: RunRecord,
   disturbance: Disturbance | undefined,
-  recovery: Duration,
   exercised: readonly string[],
 ): CaseOutcome {
   const { seed, digest, events, faults, conditions } = record;
@@ -131,7 +131,7 @@ function evaluated(
     record,
     metrics: emptyMetrics(scenario),
     isHunt: true,
-    linearizable: linearizableObject,
+    linearizable: linearizableIn(models),
     disturbance,
   };
   let mistake: string | undefined;
@@ -159,7 +159,7 @@ function evaluated(
     events,
     operations,
     activity: {
-      ...activityOf(record, scenario.duration, recovery),
+      ...activityOf(record, scenario.duration, recoveryOf(scenario, models)),
       ...(hasPrograms(scenario) && { successes: successesOf(record) }),
     },
     failures: distinct(failures),

@@ -23,9 +23,11 @@ export function printElsewhere(
   }));
   const known = new Map<string, AnyModel>(models);
   for (const { model } of scenario.nodes) known.set(modelPath(model), models.get(model)!);
-  const clients = scenario.clients.map((group) =>
-    group.driver ? { ...group, driver: modelPath(group.driver) } : group,
-  );
+  const clients = scenario.clients.map((group) => ({
+    ...group,
+    object: modelPath(group.object),
+    ...(group.driver && { driver: modelPath(group.driver) }),
+  }));
   const faults = scenario.faults.map((fault) =>
     isMovable(fault) ? { ...fault, isPinned: true as const } : fault,
   );

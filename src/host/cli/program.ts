@@ -310,7 +310,7 @@ program
   .argument('<history>', 'history file')
   .option(
     '--object <type>',
-    'data type of the history: register, cas-register, kv, set, queue, …; for transactions: list-append or rw-register',
+    'data type of the history: register, cas-register, kv, set, queue, …; for transactions: list-append or rw-register; or a file that exports your own specification',
   )
   .option(
     '--expect <expectation>',

@@ -4,6 +4,8 @@
 
 import { registerHooks } from 'node:module';
 import { dirname, join, relative } from 'node:path';
+import { types } from 'node:util';
+import { isSpecification } from '../../analysis/check/objects/specification.js';
 import { KEYWORD_KINDS, type OwnKeyword } from '../../language/outside.js';
 import { didYouMean } from '../../language/suggest.js';
 import * as exported from '../../model/index.js';
@@ -49,7 +51,7 @@ export async function loadModels({ own, plugins, programs }: ModelFiles): Promis
 let loadsTypeScript = false;
 
 /** Imports a user's module. The first TypeScript module of a thread registers the hooks that compile it. */
-async function importUserModule(url: string): Promise<object> {
+export async function importUserModule(url: string): Promise<object> {
   if (!loadsTypeScript && /\.m?ts$/.test(url)) {
     loadsTypeScript = true;
     process.setSourceMapsEnabled(true); // errors name the lines of the source
@@ -73,17 +75,41 @@ export function familyIn(module: object): Family | string {
   return wrong < 0 ? family : `model ${wrong + 1} of the family: ${modelIn({ model: family.models[wrong] })}`;
 }
 
-/** Returns the model that a module exports, or an error message. */
+/**
+ * Returns the model that a module exports, or an error message. A specification is attached to that model, or else to one
+ * without behaviour, so that it reaches every thread in the same way.
+ */
 export function modelIn(module: object): AnyModel | string {
   const found = Object.values(module).filter(isModel);
-  const [model] = found;
-  if (found.length !== 1 || model === undefined)
-    return `exports ${found.length} models; expected exactly one, made by defineModel({ … })`;
+  const specifications = Object.values(module).filter(isSpecification);
+  const [specification] = specifications;
+  if (specifications.length > 1) return `exports ${specifications.length} specifications; expected one`;
+  const [model = specification && { ...WITHOUT_BEHAVIOUR, name: specification.name }] = found;
+  if (found.length > 1 || model === undefined)
+    return `exports ${found.length} models; expected exactly one, made by defineModel({ … }), or a specification`;
+  return problemOf(model) ?? (specification ? { ...model, specification } : model);
+}
+
+const WITHOUT_BEHAVIOUR = {
+  about: 'A specification.',
+  source: '',
+  leavesOut: '',
+  params: {},
+  init: () => ({}),
+  on: {},
+};
+
+function problemOf(model: AnyModel): string | undefined {
+  const [awaiting] =
+    Object.entries({ init: model.init, ...model.on }).find(([, handler]) => types.isAsyncFunction(handler)) ??
+    [];
+  if (awaiting !== undefined)
+    return `${awaiting} is an async function, but a simulation cannot wait for a promise; a handler that waits is a generator, as in *request(state, request, ctx) { yield* ctx.sleep(1e6); … }`;
   const params = Object.entries(model.params as Partial<Record<string, Partial<ParamSpec>>>);
   // Detect a common mistake: `duration('50ms')` returns a measure, not a parameter definition.
   const measure = params.find(([, spec]) => spec?.default === undefined);
   return measure === undefined
-    ? model
+    ? undefined
     : `parameter ${measure[0]} needs a default and a description, as in duration('50ms', 'time between two saves')`;
 }
 

@@ -167,7 +167,7 @@ function modelFilesIn(file: string, text: string) {
     const replaced = settings.findLast(({ path }) => path === 'plugins');
     const plugins = replaced === undefined ? written : pluginsOf(file, `plugins: ${replaced.value}`);
     const named = (keys: string) => modulesIn(pathsUnder(keys, texts.join('\n')), dirname(file));
-    return { own: named('model'), plugins, programs: named('code|driver') };
+    return { own: named('model|object'), plugins, programs: named('code|driver') };
   };
 }
 

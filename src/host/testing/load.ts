@@ -10,6 +10,7 @@ import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { stringify } from 'yaml';
 import { builtinFamilies } from '../../../models/index.js';
+import { isSpecification, type Specification } from '../../analysis/check/objects/specification.js';
 import { readableOf } from '../../experiment/hunt/generate/values.js';
 import { type Cases, createCases } from '../../experiment/hunt/generate.js';
 import { stillVaried, variations } from '../../experiment/hunt/run.js';
@@ -25,7 +26,7 @@ import { openForTest, ScenarioError } from '../files/scenario-file.js';
 import { loadProgram } from '../programs/load.js';
 
 type Settings = Readonly<Record<string, string | number | boolean>>;
-type GivenModels = Readonly<Record<string, AnyModel>>;
+type GivenModels = Readonly<Record<string, AnyModel | Specification>>;
 
 export interface LoadOptions {
   /** Values by path, as with `--set`: `{ 'nodes.db.count': 3, duration: '5s' }`. */
@@ -66,7 +67,7 @@ const INLINE = 'scenario.yaml';
  *     const loaded = loadScenario('scenarios/register.yaml', { set: { duration: '5s' } });
  *
  * @param from a path relative to the working directory, a URL such as `new URL('register.yaml', import.meta.url)`, YAML
- *   of several lines, or an object with the keys of a file. In an object, a `model` may be the model itself.
+ *   of several lines, or an object with the keys of a file. In an object, a `model` or an `object` may be the model or the specification itself.
  * @throws an error with all problems of the scenario and their positions
  */
 export function loadScenario(
@@ -77,7 +78,7 @@ export function loadScenario(
   if (typeof from === 'string' && !from.includes('\n')) return load(openForTest(from), set, models, {});
   const given = { ...models };
   const named = (_: unknown, value: unknown) => {
-    if (!isModel(value)) return value;
+    if (!isModel(value) && !isSpecification(value)) return value;
     let name = `./${value.name}.js`;
     for (let i = 2; (given[name] ?? value) !== value; i++) name = `./${value.name}-${i}.js`;
     given[name] = value;
@@ -142,7 +143,7 @@ function loadWithModules(
       Object.hasOwn(given, path) ? [] : [[path, requireModel(path, url)] as const],
     ),
     ...programs.map((program) => [program.path, requireProgram(program)] as const),
-    ...Object.entries(given),
+    ...Object.entries(given).map(([name, each]) => [name, checked(name, each)] as const),
   ]);
   return source.loadWith(models, settings, families);
 }
@@ -153,6 +154,12 @@ function withPlugin(families: readonly Family[], { path, url }: ModuleFile): rea
   const found = attempt(() => familyIn(required(url)));
   if (typeof found !== 'string') return [...families, found];
   throw new UsageError(`${path}: ${found}`);
+}
+
+function checked(name: string, given: AnyModel | Specification): AnyModel {
+  const found = modelIn({ given });
+  if (typeof found !== 'string') return found;
+  throw new UsageError(`${name}: ${found}`);
 }
 
 function requireModel(name: string, url: string): AnyModel {

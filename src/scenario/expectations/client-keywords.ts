@@ -56,8 +56,8 @@ export function undeclaredOperations(
   group: Group,
   senders = [group] as readonly Group[],
 ): Misuse | undefined {
-  const unknown = senders.flatMap(({ checkedAs = [], transactions }) =>
-    transactions === undefined ? checkedAs.filter((f) => !KNOWN.has(f)) : [],
+  const unknown = senders.flatMap(({ checkedAs = [], transactions, object }) =>
+    transactions === undefined && !object?.startsWith('.') ? checkedAs.filter((f) => !KNOWN.has(f)) : [],
   );
   if (unknown.length === 0) return undefined;
   return {

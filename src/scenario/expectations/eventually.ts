@@ -1,5 +1,5 @@
 /**
- * `eventually` checks a liveness condition of a monitor after the faults have ended.
+ * `eventually` checks a liveness condition of a monitor after the faults have ended. A minority of the nodes may stay down.
  *
  * It is not enough that the condition holds once, because it may hold by chance at the start, or before the damage of a
  * fault shows. It must hold again in every interval of the given length.
@@ -7,11 +7,13 @@
 import { type Evaluation, evaluation, nothingChecked } from '../../analysis/check/evaluation.js';
 import { healingOf, overAt } from '../../analysis/check/healing.js';
 import { formatDuration, formatInstant } from '../../analysis/format.js';
+import type { FaultRecord } from '../../analysis/run-record.js';
 import { greatest } from '../../kernel/collect.js';
 import type { Duration } from '../../kernel/time.js';
 import { andThen } from '../../language/arguments.js';
 import { fail, ok } from '../../language/expression.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
+import type { Fault } from '../../sim/faults/index.js';
 import type { Evidence, ExpectationData, ExpectationKeyword } from './keyword.js';
 import { readWithin } from './within.js';
 
@@ -29,7 +31,7 @@ const CALM = 1.5;
 export const eventually: ExpectationKeyword<Eventually> = {
   name: 'eventually',
   about:
-    'A liveness condition of the group’s monitor holds within the given time after the last fault has ended, and is never false for longer than that afterwards. All faults must end at least that long before the run does. Hunts end their faults early enough.',
+    'A liveness condition of the group’s monitor holds within the given time after the last fault has ended, and is never false for longer than that afterwards. All faults must end at least that long before the run does, except that a minority of a group may crash for good. Hunts end their faults early enough.',
   example: EXAMPLE,
   groups: 'nodes',
   allowsBulkCalls: true,
@@ -62,18 +64,28 @@ const tooShort = (reason: string, durationNeeded?: Duration): Evaluation => ({
   durationNeeded,
 });
 
-function evaluate({ group, condition, within }: Eventually, { record }: Evidence): Evaluation {
+function evaluate({ group, condition, within }: Eventually, { scenario, record }: Evidence): Evaluation {
   const { faults, endedAt } = record;
   const watched = record.unmet?.find((each) => each.group === group && each.condition === condition);
   if (watched === undefined || watched.checked === 0)
     return nothingChecked(`${group}.${condition} was never evaluated`);
-  const lasting = faults.find((fault) => fault.nodes.length > 0 && overAt(fault) >= endedAt);
-  if (lasting !== undefined)
+  const lasting = faults.filter((fault) => fault.nodes.length > 0 && overAt(fault) >= endedAt);
+  const untolerated = lasting.find((fault) => !isPermanentCrash(scenario.faults[faults.indexOf(fault)]));
+  if (untolerated !== undefined)
     return tooShort(
-      `${lasting.text} lasts until the end of the run; end it earlier, or increase the duration`,
+      `${untolerated.text} lasts until the end of the run; end it earlier, or increase the duration`,
     );
-  const { at, last, sync } = healingOf(record);
-  const since = last === undefined ? 'its start' : `the end of ${sync ?? `the last fault (${last})`}`;
+  const gone = new Set(lasting.flatMap(({ nodes }) => nodes));
+  const lost = scenario.nodes?.find(
+    ({ name, count }) =>
+      count > 0 && 2 * [...gone].filter((node) => node.startsWith(`${name}/`)).length >= count,
+  );
+  if (lost !== undefined)
+    return nothingChecked(
+      `half of ${lost.name} or more stays down until the end of the run; only a minority may`,
+    );
+  const { at, after } = calmOf(record, lasting);
+  const since = after ?? 'its start';
   if (at + within >= endedAt)
     return tooShort(
       `the run ends ${formatDuration(Math.max(0, endedAt - at))} after ${since}, but the condition may take ${formatDuration(within)}; increase the duration`,
@@ -85,17 +97,25 @@ function evaluate({ group, condition, within }: Eventually, { record }: Evidence
   const observed = `longest wait ${formatDuration(value)}`;
   if (longest === undefined || value <= within) return evaluation('pass', observed, 1, { value });
   const { from, to, node } = longest;
-  const start =
-    from <= at && last !== undefined
-      ? ` from ${formatInstant(at)}, the end of ${sync ?? `the run’s last fault (${last})`}`
-      : '';
+  const start = from <= at && after !== undefined ? ` from ${formatInstant(at)}, ${after}` : '';
   const end = to === endedAt ? `the end of the run at ${formatInstant(endedAt)}` : formatInstant(to);
   const why = longest.why === undefined ? '' : `: ${longest.why}`;
   return evaluation('fail', observed, 1, {
     value,
     reason: `${group}.${condition} became false at ${formatInstant(from)} and stayed false until ${end}${why}. It must hold within ${formatDuration(within)}${start}`,
     at: Math.max(from, at) + within,
-    // No step is to blame for a condition that was false from the start.
-    ...(from > 0 && { onset: { at: from, node } }),
+    onset: { at: from, node },
   });
+}
+
+const isPermanentCrash = (fault: Fault | undefined): boolean =>
+  fault?.duration === undefined && ['crash', 'outage'].includes(fault?.action.kind ?? '');
+
+/** The time from which the limit counts, and the event at that time. */
+function calmOf(record: Evidence['record'], lasting: readonly FaultRecord[]) {
+  const { at, last, sync } = healingOf(record);
+  const crash = greatest(lasting, ({ from }) => from);
+  if (crash !== undefined && crash.from >= at)
+    return { at: crash.from, after: `the start of the run’s last fault (${crash.text})` };
+  return { at, after: last && `the end of ${sync ?? `the run’s last fault (${last})`}` };
 }

@@ -160,9 +160,10 @@ export const CLIENT = settings({
   object: estimable({
     kind: 'choice',
     options: OBJECT_NAMES,
+    orPath: true,
     optional: true,
     compiles: true,
-    doc: 'The data type of each key, which the checkers need. It is inferred if the only operations are read, write, cas and append. With `write-once-register`, only the first write of a key takes effect. A later write must fail, or return the value of the key.',
+    doc: 'The data type of each key, which the checkers need. It is inferred if the only operations are read, write, cas and append. With `write-once-register`, only the first write of a key takes effect. A later write must fail, or return the value of the key. A path such as `./stack.ts` names a file that exports your own specification, for `linearizable`.',
   }),
   ...POLICY_KEYS,
   ...SENDING,

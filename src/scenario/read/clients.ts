@@ -17,11 +17,12 @@ import type { ScenarioContext } from '../context.js';
 import { usageByClients } from '../policy-usage.js';
 import type { NodeGroup } from '../scenario.js';
 import { sizedOperations } from '../sizes.js';
+import type { Models } from '../source.js';
 import { checkPolicy, reportUnused } from './calls.js';
 import { forwardersIn, serversBehind } from './forwarding.js';
 import { reportInapplicable } from './no-effect.js';
 import type { ClientSection, Sketch } from './nodes.js';
-import { readObject } from './operations.js';
+import { checkSpecification, readObject } from './operations.js';
 import { readSchedule } from './schedule.js';
 import { checkScript } from './script.js';
 import { checkSessions, onlyListens } from './sessions.js';
@@ -37,6 +38,7 @@ export function readClients(
   sketch: Sketch,
   nodes: readonly NodeGroup[],
   duration: number | undefined,
+  models: Models,
 ): readonly ClientGroup[] {
   const serversOf = serversBehind(forwardersIn(nodes, sketch.groups));
   const clients = sketch.clients.flatMap(({ entry, section, path, operations, transactions, keys }) => {
@@ -68,6 +70,10 @@ export function readClients(
       operations === undefined || !areKnown
         ? undefined
         : readObject(context, section, operations, path, entry.keyOffset);
+    if (object?.startsWith('.')) {
+      const sent = sketch.groups.get(entry.key)?.checkedAs ?? [];
+      checkSpecification(context, node('object')!, path, models.get(object)?.specification, sent);
+    }
     checkScript(context, section, path, sketch.groups);
     checkSessions(context, section, path, sketch.groups, serversOf);
     checkTimes(context, section, path, duration);

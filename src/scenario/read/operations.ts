@@ -6,6 +6,7 @@ import { notation, percentNotation } from '../../language/quantity-format.js';
 import { readNode } from '../../language/read-settings.js';
 import { join, type ParseContext, quoted, received } from '../../language/section.js';
 import { NAME } from '../../language/selectors/selector.js';
+import type { AnyModel } from '../../model/model.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { WEIGHT } from '../keys/client.js';
 
@@ -78,4 +79,25 @@ export function readObject(
     hint: 'set object: kv if a key supports both',
   });
   return undefined;
+}
+
+/** Checks that a file under `object` exports a specification, and that this has the operations of the group. */
+export function checkSpecification(
+  context: ParseContext,
+  node: Node,
+  path: string,
+  specification: AnyModel['specification'],
+  operations: readonly string[],
+): void {
+  const missing = operations.find((f) => !specification?.functions.includes(f));
+  if (missing === undefined) return;
+  context.report(node, join(path, 'object'), {
+    expected: specification
+      ? `a specification with the operation ${missing}`
+      : 'a file that exports a specification',
+    received: received(node),
+    hint: specification
+      ? `it has ${specification.functions.join(', ')}`
+      : 'make one with defineSpecification({ … }); paths are relative to the scenario file',
+  });
 }

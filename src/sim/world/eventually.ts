@@ -7,11 +7,12 @@
 import type { UnmetRecord } from '../../analysis/run-record.js';
 import { UsageError } from '../../kernel/thrown.js';
 import type { Instant } from '../../kernel/time.js';
+import { watchSteps } from './step-watch.js';
 import type { World } from './world.js';
 
 type Period = UnmetRecord['periods'][number];
 
-/** Evaluates the condition after each step of a member. Returns a function that gives the record at the end of the run. */
+/** Evaluates the condition after each step or crash of a member. Returns a function that gives the record at the end of the run. */
 export function watchCondition(world: World, group: string, condition: string): () => UnmetRecord {
   const { members, monitor, model } = world.groups.get(group)!;
   const holds = monitor?.eventually?.[condition];
@@ -26,13 +27,13 @@ export function watchCondition(world: World, group: string, condition: string): 
     // Only the longest period after some instant matters, so a period supersedes the shorter ones before it.
     return [...periods.filter((each) => each.to - each.from > length), { ...unmet, to }];
   };
-  const after = monitor.after?.bind(monitor);
-  const watching: typeof after = (node, own, now) => {
-    const violation = after?.(node, own, now);
+  watchSteps(world.groups.get(group)!, (node) => {
+    const { now } = world.kernel;
     const running = members.flatMap((id) => {
       const { mode, state, isHonest } = world.nodes[id]!;
       return mode === 'down' || !isHonest ? [] : { id, state };
     });
+    if (running.length === 0) return;
     const result = holds(running);
     checked += 1;
     if (result === true) [periods, unmet] = [until(now), undefined];
@@ -42,8 +43,6 @@ export function watchCondition(world: World, group: string, condition: string): 
         node: unmet?.node ?? world.nodes[node]!.name,
         why: typeof result === 'string' ? result : undefined,
       };
-    return violation;
-  };
-  monitor.after = watching;
+  });
   return () => ({ group, condition, checked, periods: until(world.kernel.now) });
 }

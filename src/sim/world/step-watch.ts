@@ -9,12 +9,14 @@ export function watchSteps(group: Group, onStep: (node: NodeId) => void): void {
   const after = monitor.after?.bind(monitor);
   const crashed = monitor.crashed?.bind(monitor);
   const afterStep: typeof after = (node, state, now) => {
+    // A liveness condition may read what the monitor notes in this step.
+    const violation = after?.(node, state, now);
     onStep(node);
-    return after?.(node, state, now);
+    return violation;
   };
   const afterCrash: typeof crashed = (node, now) => {
-    onStep(node);
     crashed?.(node, now);
+    onStep(node);
   };
   monitor.after = afterStep;
   monitor.crashed = afterCrash;

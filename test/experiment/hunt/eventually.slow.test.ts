@@ -58,7 +58,10 @@ describe('a run', () => {
     const [scenario] = casesIn(file('once', cutOff('at: 500ms, for: 2s'))).variants as [Scenario];
     const { record } = simulate(scenario, models, { seed: '1' });
     const slow = { ...record.faults[0]!, text: 'slow peers/2', to: 0.6e9, settledAt: 0.6e9, syncedAt: 2.7e9 };
-    const evidence = { record: { ...record, faults: [slow, ...record.faults] } } as unknown as Evidence;
+    const evidence = {
+      scenario,
+      record: { ...record, faults: [slow, ...record.faults] },
+    } as unknown as Evidence;
     expect(evaluate(scenario.expect[0]!, evidence).reason).toMatch(
       /from 2\.7 s, the end of a disk sync that was slowed by a fault \(slow peers\/2\)$/,
     );
@@ -82,6 +85,33 @@ describe('a run', () => {
       totals.add({ ...createTotals().sum(), expectations });
     }
     expect(totals.sum().expectations).toMatchObject([{ checked: 1, skippedRuns: 2 }]);
+  });
+
+  test('is checked while a minority stays down, from the crash on', () => {
+    const down = (nodes: string, model: string, more = '') =>
+      evaluated(file(model, `faults: [{ at: 2s, crash: '${nodes}' }${more}]`));
+    expect(down('peers/3', 'repeats')).toMatchObject({ verdict: 'pass', checked: 1 });
+    expect(down('peers/3', 'once', ', { at: 500ms, for: 1s, partition: isolate(peers/1) }')).toMatchObject({
+      verdict: 'fail',
+      at: 3e9,
+      reason: expect.stringContaining('from 2 s, the start of the run’s last fault (crash peers/3'),
+    });
+    expect(down('peers/3', 'repeats', ', { at: 2s, crash: peers/2 }')).toMatchObject({
+      checked: 0,
+      reason: expect.stringContaining('only a minority may'),
+    });
+  });
+
+  test('lists steps for a condition that is false from the start', async () => {
+    const text = file(
+      'repeats',
+      'faults: [{ at: 0s, for: 1.5s, partition: isolate(app) }]',
+      'all-have-a-value',
+    );
+    const { texts } = await explainedRun({ scenario: casesIn(text).variants[0]!, models });
+    expect(texts.join('\n')).toMatch(
+      /peers\/1 starts.*all-have-a-value is false from here on.*fires timer repeat/s,
+    );
   });
 
   test('is refused if the model has no such condition', () => {

@@ -1,6 +1,6 @@
 /** Runs with classes of keys: steps, metrics by class, the worst key, and backlogs of other classes. */
 import { describe, expect, test } from 'vitest';
-import { linearizableObject } from '../../../src/analysis/check/linearizable-object.js';
+import { linearizableIn } from '../../../src/analysis/check/linearizable-object.js';
 import { boundSeriesOf } from '../../../src/experiment/explain/group-sizes/bound-series.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import { summarise } from '../../../src/experiment/run/summary.js';
@@ -99,7 +99,7 @@ test('the windows of a chart are merged until they have enough requests for the 
   const { metrics } = summarise(
     scenario,
     simulate(scenario, models, { seed: '1' }).record,
-    linearizableObject,
+    linearizableIn(new Map()),
   );
   expect(
     boundSeriesOf(scenario.expect.find((each) => each.kind === 'bound')!, metrics).windows.filter(

@@ -10,7 +10,7 @@ import {
   valueAt,
 } from '../../../models/messaging/plugin/observer/table.js';
 import { deliveries } from '../../../models/messaging/plugin/observer.js';
-import { linearizableObject } from '../../../src/analysis/check/linearizable-object.js';
+import { linearizableIn } from '../../../src/analysis/check/linearizable-object.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import { summarise } from '../../../src/experiment/run/summary.js';
 import { numbersFrom } from '../../../src/kernel/collect.js';
@@ -66,7 +66,7 @@ expect: [ lag(worker) < 500ms, lag(jobs) < 1min ]`);
     return {
       objects: flows.flatMap(({ messages }) => messages).length,
       messages: flows.map((flow) => unpackedFlow(flow).messages.map(withoutCalls)),
-      evaluations: summarise(read.scenario, record, linearizableObject).evaluations,
+      evaluations: summarise(read.scenario, record, linearizableIn(new Map())).evaluations,
     };
   });
   expect(lean!.objects).toBeLessThan(whole!.objects / 2);
@@ -108,7 +108,7 @@ expect: [ lag(worker) < 1min ]`);
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   const [lean, whole] = (['needed', 'all'] as const).map((histories) => {
     const { record } = simulate(read.scenario, models, { seed: '1', histories });
-    return summarise(read.scenario, record, linearizableObject).evaluations[0]!.value;
+    return summarise(read.scenario, record, linearizableIn(new Map())).evaluations[0]!.value;
   });
   expect(lean).toBe(whole);
   expect(lean! / 1e9).toBeCloseTo(200, 1);

@@ -1,6 +1,6 @@
 /** Runs a scenario with a rollout, and records its events. */
 import { alertEvents, releaseEvents, versionCounts } from '../../../models/releases/channels.js';
-import { linearizableObject } from '../../../src/analysis/check/linearizable-object.js';
+import { linearizableIn } from '../../../src/analysis/check/linearizable-object.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import { summarise } from '../../../src/experiment/run/summary.js';
 import { defineFamily, eventsOf, type FamilyChart } from '../../../src/plugin.js';
@@ -29,7 +29,7 @@ export function released(tree: object, seed = '1') {
   const countsAt = (seconds: number) => counts.findLast(({ at }) => at <= seconds * S)!.event.counts;
   return {
     record,
-    evaluations: summarise(scenario, record, linearizableObject).evaluations,
+    evaluations: summarise(scenario, record, linearizableIn(new Map())).evaluations,
     /** The sizes of the versions, as in `8/5`. */
     sizesAt: (seconds: number, versions = ['v1', 'v2']) =>
       versions.map((version) => countsAt(seconds)[version]?.all ?? 0).join('/'),

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Cluster } from '../../../models/streaming/log/cluster.js';
 import type { Partition } from '../../../models/streaming/log/partition.js';
 import { log } from '../../../models/streaming/log.js';
-import { linearizableObject } from '../../../src/analysis/check/linearizable-object.js';
+import { linearizableIn } from '../../../src/analysis/check/linearizable-object.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import { summarise } from '../../../src/experiment/run/summary.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
@@ -160,5 +160,7 @@ function verdictsOf(scenario: string) {
   const read = parsed(scenario);
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   const { record } = simulate(read.scenario, models, { seed: '1', freeze: true });
-  return summarise(read.scenario, record, linearizableObject).evaluations.map(({ verdict }) => verdict);
+  return summarise(read.scenario, record, linearizableIn(new Map())).evaluations.map(
+    ({ verdict }) => verdict,
+  );
 }

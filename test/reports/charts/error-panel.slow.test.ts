@@ -1,7 +1,7 @@
 /** The error panel of a chart of group sizes belongs to the clients whose expectation failed. */
 
 import { expect, test } from 'vitest';
-import { linearizableObject } from '../../../src/analysis/check/linearizable-object.js';
+import { linearizableIn } from '../../../src/analysis/check/linearizable-object.js';
 import { createAggregate } from '../../../src/experiment/explain/aggregate.js';
 import { summarise } from '../../../src/experiment/run/summary.js';
 import { evaluated } from '../../support/evaluated.js';
@@ -21,7 +21,7 @@ expect: [ availability(drivers) > 50%, p50(sensors) < 500ms ]`;
 const panelsWith = (set: Record<string, string>) => {
   const run = evaluated(TWO_GROUPS, set);
   const aggregate = createAggregate(run.scenario, '0');
-  aggregate.add(summarise(run.scenario, run.record, linearizableObject));
+  aggregate.add(summarise(run.scenario, run.record, linearizableIn(new Map())));
   return aggregate.sizeCourse(aggregate.result()).metrics.filter(({ unit }) => unit === 'ratio');
 };
 

@@ -1,6 +1,6 @@
 /** TCP repairs lost packets, which delays their messages. Datagrams are lost. */
 import { expect, test } from 'vitest';
-import { linearizableObject } from '../../../src/analysis/check/linearizable-object.js';
+import { linearizableIn } from '../../../src/analysis/check/linearizable-object.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import { summarise } from '../../../src/experiment/run/summary.js';
 import { messageLossWarnings } from '../../../src/experiment/verdict/hazards/message-loss.js';
@@ -109,6 +109,6 @@ test.each([
   ['calls time out for another reason', { faults: '[{ at: 0s, pause: api }]' }, []],
 ])('whether a warning names packetLoss if %s', (_, settings, shares) => {
   const { scenario, record } = evaluated(CALLS, settings);
-  const warnings = messageLossWarnings(scenario, [summarise(scenario, record, linearizableObject)]);
+  const warnings = messageLossWarnings(scenario, [summarise(scenario, record, linearizableIn(new Map()))]);
   expect(warnings).toEqual(shares.map((share) => ({ kind: 'lost messages', share })));
 });

@@ -11,7 +11,7 @@ import type { Difference } from './difference.js';
 export type State = unknown;
 
 /** Returned by `step` if the call is impossible in that state. */
-export const ILLEGAL: unique symbol = Symbol('illegal');
+export const ILLEGAL: unique symbol = Symbol.for('foretell.illegal');
 
 /**
  * A call as the object sees it. With outcome `ok`, the output is the result that the client received. With `info`, any
@@ -132,3 +132,8 @@ export interface Lookahead<S = State> {
    */
   matters?(operation: Operation): number;
 }
+
+/** Recognises a specification among the exports of a user's module. */
+export const isSpecification = (value: unknown): value is Specification =>
+  Array.isArray((value as Partial<Specification> | null)?.functions) &&
+  typeof (value as Specification).step === 'function';

@@ -153,6 +153,7 @@ function targetOf(scenario: Scenario, group: NodeGroup, model: AnyModel, known: 
     driftMax,
     goneMax,
     lingers,
+    ...(scenario.expect.some(({ kind }) => kind === 'eventually') && { isGoneByCrash: true }),
     runsProgram: group.env !== undefined,
     hasOwnModel: hasOwnModel(group),
     readsWallClock,
@@ -285,8 +286,11 @@ function goneMaxOf(
 ): number {
   const stuck = clients.some(({ target, balance }) => target === name && balance.kind === 'pinned');
   const changes = faults.some(({ action }) => action.kind === 'request');
-  // With nodes missing, the system may never be as fast as `recovers` expects. `eventually` needs all faults to end.
-  const recovers = expect.some(({ kind }) => kind === 'recovers' || kind === 'eventually');
-  const { goneMax = count } = assumed;
-  return stuck || changes || recovers ? 0 : Math.min(goneMax, Math.max(0, count - Math.floor(count / 2) - 1));
+  // With nodes missing, the system may never be as fast as `recovers` expects. A liveness condition may need every node.
+  const needsAll = expect.some(
+    ({ kind }) => kind === 'recovers' || (kind === 'eventually' && assumed.goneMax === undefined),
+  );
+  const { goneMax = 'minority' } = assumed;
+  const minority = Math.max(0, count - Math.floor(count / 2) - 1);
+  return stuck || changes || needsAll ? 0 : goneMax === 'minority' ? minority : Math.min(goneMax, minority);
 }

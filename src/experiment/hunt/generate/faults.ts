@@ -226,7 +226,7 @@ function generatePermanent(
   if (groups.length === 0) return [];
   const group = oneOf(choose, groups);
   // Only crashed nodes count towards `downMax`, so a permanent partition or pause could exceed that limit.
-  const mayUse = (kind: AnyFault) => kind === crash || group.downMax >= group.count;
+  const mayUse = (kind: AnyFault) => kind === crash || (group.downMax >= group.count && !group.isGoneByCrash);
   const ways = [crash, partition, pause].filter(
     (kind: AnyFault) => cluster.kinds.includes(kind) && kind.canDraw(cluster, group) && mayUse(kind),
   );

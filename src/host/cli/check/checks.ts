@@ -19,12 +19,14 @@ import { LINEARIZABLE, type Named } from './guarantee.js';
 import type { TransactionFlags } from './transactions.js';
 
 export type CheckSpec =
-  | { readonly kind: 'linearizable'; readonly model: ObjectName }
+  | { readonly kind: 'linearizable'; readonly model: string }
   | ({ readonly kind: 'guarantee'; readonly model: ObjectName } & Named)
   | { readonly kind: 'transactions'; readonly model: TransactionModel }
   | ({ readonly kind: 'checker' } & Named<CountingCheckerName>);
 
 const ALL_NAMES = [...new Set<string>([...OBJECT_NAMES, ...TRANSACTION_MODELS])];
+
+export const isModulePath = (object: string): boolean => /\.m?[jt]s$/.test(object);
 
 /** Throws for a missing or unknown data type, before the history is read. */
 export function checkNames({ object, needsObject }: Checks): void {
@@ -32,7 +34,7 @@ export function checkNames({ object, needsObject }: Checks): void {
     throw new UsageError(
       'specify the data type of the history, such as --object register (scenarios use cas-register by default); only some expectations, such as --expect set-full, work without a data type',
     );
-  if (object === undefined) return;
+  if (object === undefined || isModulePath(object)) return;
   if (!ALL_NAMES.includes(object) && COUNTING_CHECKER_NAMES.some((each) => each === object))
     throw new UsageError(`${object} is an expectation, not a data type; use --expect ${object}`);
   known('data type', object, ALL_NAMES);
@@ -48,6 +50,13 @@ function checksOfObject(
   history: HistoryText,
   { object: model = '', guarantees, levels, anomalies, assume, expect }: Checks & TransactionFlags,
 ): readonly CheckSpec[] {
+  if (isModulePath(model)) {
+    const other = guarantees.find(({ name }) => name !== LINEARIZABLE)?.name ?? levels?.[0];
+    if (other === undefined) return [{ kind: 'linearizable', model }];
+    throw new UsageError(
+      `${other} needs a built-in data type; your own specification is checked for linearizability`,
+    );
+  }
   const transactional = TRANSACTION_MODELS.find((each) => each === model);
   const wantsTransactions = [levels, anomalies, assume].some((option) => option !== undefined);
   if (transactional === undefined && expect !== undefined && (levels ?? anomalies) !== undefined)

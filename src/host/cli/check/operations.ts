@@ -7,9 +7,9 @@ import {
 } from '../../../analysis/check/check-history.js';
 import type { LinearizabilityFailure } from '../../../analysis/check/explain.js';
 import type { LinearizabilityResult } from '../../../analysis/check/linearizability.js';
+import type { Specification } from '../../../analysis/check/objects/specification.js';
 import { formatCount } from '../../../analysis/format.js';
 import { GUARANTEE_OBJECTS } from '../../../analysis/history/guarantee-names.js';
-import type { ObjectName } from '../../../analysis/history/object-names.js';
 import type { ReadHistory } from '../../../analysis/history/read-history.js';
 import type { HistorySummary } from '../../../analysis/results/check-result.js';
 import { UsageError } from '../exit.js';
@@ -18,6 +18,8 @@ import { accepted, type CheckOutput, failureText, resultText, wrapped } from './
 
 export interface OperationFlags extends Pick<CheckHistoryOptions, 'failed' | 'nullReads' | 'keyed'> {
   readonly budget?: number;
+  /** The contents of the file that `--object` names. */
+  readonly specification?: Specification;
 }
 
 /** The state before the first operation. */
@@ -28,8 +30,8 @@ const PREFIXES_SHOWN = 3;
 export function checkOperationsOf(
   file: string,
   history: ReadHistory,
-  { model, name: guarantee, bound }: { readonly model: ObjectName } & Partial<Named>,
-  { budget, failed, nullReads, keyed }: OperationFlags,
+  { model, name: guarantee, bound }: { readonly model: string } & Partial<Named>,
+  { budget, failed, nullReads, keyed, specification }: OperationFlags,
   initial: InitialState,
 ): CheckOutput {
   if (initial.initialUnknown && !GUARANTEE_OBJECTS.some((each) => each === model))
@@ -41,6 +43,7 @@ export function checkOperationsOf(
     throw new UsageError(`${file}: ${history.timesWarning}`);
   const how = {
     model,
+    ...(specification && { specification }),
     ...initial,
     ...(nullReads && { nullReads }),
     ...(keyed !== undefined && { keyed }),

@@ -5,11 +5,12 @@ import { worst } from '../../../analysis/verdict.js';
 import type { Json } from '../../../kernel/json.js';
 import { readText } from '../../files/read.js';
 import { printJson, printText } from '../../files/terminal.js';
-import { checkNames, checksOf, notesOnFlags } from '../check/checks.js';
+import { checkNames, checksOf, isModulePath, notesOnFlags } from '../check/checks.js';
 import { type CountingFlags, checkCountingOf } from '../check/counting.js';
 import { type Requested, withExpectations } from '../check/expectations.js';
 import { checkOperationsOf, type InitialState, type OperationFlags } from '../check/operations.js';
 import type { CheckOutput } from '../check/output.js';
+import { loadSpecification } from '../check/specification.js';
 import { checkTransactionsOf, type TransactionFlags } from '../check/transactions.js';
 import { exitOf, UsageError } from '../exit.js';
 
@@ -27,8 +28,10 @@ export interface CheckOptions
 const MAX_HISTORY_BYTES = 512 * 2 ** 20;
 
 /** Reads the history once and runs all requested checks. Returns the exit code for the worst verdict. */
-export function check(file: string, given: CheckOptions): number {
-  const options = { ...given, ...withExpectations(given) };
+export async function check(file: string, given: CheckOptions): Promise<number> {
+  const { object = '' } = given;
+  const ownType = isModulePath(object) && { specification: await loadSpecification(object) };
+  const options = { ...given, ...withExpectations(given), ...ownType };
   checkNames(options);
   const initial = options.initial === undefined ? {} : parseInitial(options.initial);
   const history = readHistory(readText(file, MAX_HISTORY_BYTES), options);

@@ -55,6 +55,8 @@ export interface Target {
   readonly calls: readonly { readonly to: string; readonly timeout: Duration }[];
   /** Whether a fault may last until the end of the run on any node of the group. */
   readonly lingers: boolean;
+  /** Set if only a crash may last for good. A liveness condition still sees a node that is paused or cut off. */
+  readonly isGoneByCrash?: true;
   /** Whether the group reads wall clocks. It is assumed to, unless a trial run has shown otherwise. */
   readonly readsWallClock: boolean;
   readonly syncsDisk: boolean;

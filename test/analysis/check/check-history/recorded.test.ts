@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CheckHistoryOptions } from '../../../../src/analysis/check/check-history.js';
 import { checkHistory } from '../../../../src/analysis/check/check-history.js';
-import { linearizableObject } from '../../../../src/analysis/check/linearizable-object.js';
+import { linearizableIn } from '../../../../src/analysis/check/linearizable-object.js';
 import { pairOperations } from '../../../../src/analysis/history/pair.js';
 import { readHistory } from '../../../../src/analysis/history/read-history.js';
 
@@ -37,7 +37,7 @@ describe('wrongly or incompletely recorded histories', () => {
   it('a simulated history gets no advice about its recording', () => {
     const { events } = readHistory([of(0, ':write', '8', 'fail'), of(1, ':read', '8')].join('\n'), {});
     const { operations } = pairOperations(events, { keyed: false, failed: 'observed' });
-    expect(linearizableObject(operations, 'register').explanation).toMatch(
+    expect(linearizableIn(new Map())(operations, 'register').explanation).toMatch(
       /The operation therefore took effect\.$/,
     );
   });

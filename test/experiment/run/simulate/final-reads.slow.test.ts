@@ -1,6 +1,6 @@
 /** The final reads and the count of lost writes, which decide the checks that a lost acknowledged write violates. */
 import { describe, expect, test } from 'vitest';
-import { linearizableObject } from '../../../../src/analysis/check/linearizable-object.js';
+import { linearizableIn } from '../../../../src/analysis/check/linearizable-object.js';
 import { recordEvents } from '../../../../src/analysis/history/record-history.js';
 import type { RunRecord } from '../../../../src/analysis/run-record.js';
 import { runCase } from '../../../../src/experiment/hunt/case.js';
@@ -102,7 +102,7 @@ describe('a lost write that no client reads again', () => {
     const written = operations.filter(({ f, outcome }) => f === 'write' && outcome === 'ok');
     const marked = recordEvents(record).filter(({ type, extra }) => type === 'ok' && extra?.['final?']);
     expect(marked).toHaveLength(written.length);
-    expect(linearizableObject(operations, 'cas-register').verdict).toBe('fail');
+    expect(linearizableIn(new Map())(operations, 'cas-register').verdict).toBe('fail');
     expect(evaluations[0]!.reason).toMatch(/db lost \d+ acknowledged writes/);
   });
 

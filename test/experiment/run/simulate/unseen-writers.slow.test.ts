@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { builtinModels } from '../../../../models/index.js';
-import { linearizableObject } from '../../../../src/analysis/check/linearizable-object.js';
+import { linearizableIn } from '../../../../src/analysis/check/linearizable-object.js';
 import { unseenWriter } from '../../../../src/analysis/check/sharing.js';
 import { contextOf } from '../../../../src/experiment/explain/detail/context.js';
 import { simulate } from '../../../../src/experiment/run/simulate.js';
@@ -49,7 +49,7 @@ function run(changes: Changes = {}) {
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   const { scenario } = parsed;
   const { record } = simulate(scenario, models, { seed: '1' });
-  const { evaluations } = summarise(scenario, record, linearizableObject);
+  const { evaluations } = summarise(scenario, record, linearizableIn(new Map()));
   return { scenario, record, evaluations, evaluation: evaluations[0]! };
 }
 

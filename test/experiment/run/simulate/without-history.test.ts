@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { builtinModels } from '../../../../models/index.js';
-import { linearizableObject } from '../../../../src/analysis/check/linearizable-object.js';
+import { linearizableIn } from '../../../../src/analysis/check/linearizable-object.js';
 import { simulate } from '../../../../src/experiment/run/simulate.js';
 import { summarise } from '../../../../src/experiment/run/summary.js';
 import { parseScenario } from '../../../../src/host/builtin.js';
@@ -30,7 +30,7 @@ test.each(['examples/frontend.yaml', 'consensus/raft-leader-partition.yaml', 'ex
     const [kept, streamed] = [true, false].map((history) => {
       const scenario = keeping(load(file), history);
       const { record } = simulate(scenario, models, { seed: '3' });
-      return { record, summary: summarise(scenario, record, linearizableObject) };
+      return { record, summary: summarise(scenario, record, linearizableIn(new Map())) };
     });
     expect(streamed!.record.digest).toBe(kept!.record.digest);
     expect(streamed!.summary.metrics).toEqual(kept!.summary.metrics);

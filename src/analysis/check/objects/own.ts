@@ -1,0 +1,63 @@
+/** A specification that a user writes as one function for each operation. */
+import type { Json } from '../../history/history.js';
+import { ILLEGAL, type Specification } from './specification.js';
+import { jsonKey, sameJson, showJson } from './value.js';
+
+/** What an operation does in one state. */
+export interface Effect<S> {
+  /** The next state. By default, the state stays as it is. */
+  readonly state?: S;
+  /** The result that the client must receive. By default, any result is allowed. */
+  readonly output?: Json;
+}
+
+export interface SequentialObject<S> {
+  readonly name: string;
+  /** The first state of each key. States must be JSON. */
+  readonly initial: S;
+  /** Each returns its effect, or `undefined` if it cannot succeed in this state. It must not modify the state. */
+  // biome-ignore lint/suspicious/noExplicitAny: each operation declares the type of its own input
+  readonly operations: Readonly<Record<string, (state: S, input: any) => Effect<S> | undefined>>;
+}
+
+/**
+ * Defines a data type by its behaviour for one client at a time, for `object: ./FILE` and `foretell check --object`.
+ *
+ *     export const maximum = defineSpecification({
+ *       name: 'maximum',
+ *       initial: 0,
+ *       operations: {
+ *         write: (state, input) => ({ state: Math.max(state, input) }),
+ *         read: (state) => ({ output: state }),
+ *       },
+ *     });
+ */
+export function defineSpecification<S>({ name, initial, operations }: SequentialObject<S>): Specification<S> {
+  return {
+    name,
+    functions: Object.keys(operations),
+    initial: (option) => frozen(option === undefined ? initial : (option as S)),
+    step(state, { f, input, output, outcome }) {
+      const effect = operations[f]!(state, input);
+      if (effect === undefined) return ILLEGAL;
+      if (outcome === 'ok' && effect.output !== undefined && !sameJson(effect.output, output)) return ILLEGAL;
+      return effect.state === undefined ? state : frozen(effect.state);
+    },
+    key: (state) => jsonKey(state as Json),
+    describeState: (state) => showJson(state as Json),
+    describeCall({ f, input, output, outcome }) {
+      const values = outcome === 'ok' && !sameJson(input, output) ? [input, output] : [input];
+      const shown = values.filter((value) => value !== null).map(showJson);
+      return `${f} ${shown.join(' -> ')}`.trimEnd();
+    },
+  };
+}
+
+/** The search returns to earlier states, so an operation that modified one would falsify the verdict. It throws instead. */
+function frozen<S>(state: S): S {
+  if (typeof state !== 'object' || state === null || Object.isFrozen(state)) return state;
+  if (state instanceof Map || state instanceof Set)
+    throw new TypeError('a state must be JSON; use an object or an array in place of a Map or a Set');
+  for (const part of Object.values(state)) frozen(part);
+  return Object.freeze(state);
+}
