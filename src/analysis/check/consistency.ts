@@ -10,21 +10,15 @@ import { checkSequential } from './sequential.js';
 import { completionDescriber } from './sessions/explain.js';
 import { isRead, writtenBy } from './sessions/history.js';
 import { measureStaleness, type Staleness, type StalenessOptions, type StaleRead } from './staleness.js';
+import { withWitness } from './witness.js';
 
-export function checkConsistency(
+const CHECKERS = { sequential: checkSequential, causal: checkCausal, 'no-lost-updates': checkLostUpdates };
+
+export const checkConsistency = (
   operations: readonly Operation[],
   name: ConsistencyName,
   options: LostUpdatesOptions,
-): SessionResult {
-  switch (name) {
-    case 'sequential':
-      return checkSequential(operations, options);
-    case 'causal':
-      return checkCausal(operations, options);
-    case 'no-lost-updates':
-      return checkLostUpdates(operations, options);
-  }
-}
+): SessionResult => withWitness(operations, (part) => CHECKERS[name](part, options));
 
 export interface BoundedStaleness extends SessionResult {
   /** Description of the staleness found. */
@@ -34,7 +28,13 @@ export interface BoundedStaleness extends SessionResult {
 }
 
 /** Checks whether all reads are within the bound. */
-export function checkStaleness(
+export const checkStaleness = (
+  operations: readonly Operation[],
+  bound: StalenessBound,
+  options: StalenessOptions,
+): BoundedStaleness => withWitness(operations, (part) => checkBound(part, bound, options));
+
+function checkBound(
   operations: readonly Operation[],
   { unit, limit, inclusive }: StalenessBound,
   options: StalenessOptions,

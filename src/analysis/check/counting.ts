@@ -27,6 +27,7 @@ import { setFull } from './counting/set-full.js';
 import { totalQueue } from './counting/total-queue.js';
 import { uniqueIds } from './counting/unique-ids.js';
 import { jsonKey, nameOfJson } from './objects/value.js';
+import { completed } from './witness.js';
 
 export type { CountingChecker, CountingOptions, CountingResult };
 
@@ -54,6 +55,18 @@ export function checkCounting(
   operations: readonly Operation[],
   name: CountingCheckerName,
   options: CountingOptions = {},
+): CountingResult {
+  const result = checkByKey(operations, name, options);
+  const [first, ...others] = result.failures;
+  if (first === undefined) return result;
+  const failuresOf = (part: readonly Operation[]) => checkByKey(part, name, options).failures;
+  return { ...result, failures: [completed(first, operations, failuresOf), ...others] };
+}
+
+function checkByKey(
+  operations: readonly Operation[],
+  name: CountingCheckerName,
+  options: CountingOptions,
 ): CountingResult {
   const checker = countingCheckerOf(name);
   const refused = operations.find(({ f }) => checker.refuses?.[f] !== undefined);

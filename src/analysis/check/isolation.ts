@@ -60,7 +60,7 @@ function evaluate(
       options.levels?.[0]?.endsWith('read-uncommitted') ?? options.anomalies?.[0]?.startsWith('G0');
     const trusted = lists && mayBeDirty ? withSettledReads(transactions) : transactions;
     const model = lists ? 'list-append' : 'rw-register';
-    const { verdict, reason, types, anomalies, checked } = checkByLevels(trusted, {
+    const { verdict, reason, types, anomalies, witness, checked } = checkByLevels(trusted, {
       ...options,
       model,
       initial: null,
@@ -70,12 +70,12 @@ function evaluate(
       return types.includes('empty-transaction-graph')
         ? nothingChecked('no transaction depends on another')
         : evaluation('inconclusive', seen, checked, { opensWith: 'checked', reason });
-    const found = anomalies
-      .filter((each) => types.includes(each.type) && counts(each))
+    const found = [...(witness ? [witness] : []), ...anomalies.filter(({ type }) => types.includes(type))]
+      .filter(counts)
       .map((each) => (onItems ? each : namedByPredicates(each, sent)));
     const [first] = found;
     if (first === undefined) return evaluation('pass', seen, checked, { opensWith: 'checked' });
-    const involved = first.transactions.map((id) => sent[id]!);
+    const involved = [...first.transactions, ...(first.readers ?? [])].map((id) => sent[id]!);
     const names = [...new Set(found.map(({ type }) => type))].join(', ');
     return evaluation('fail', `${names} among ${seen}`, checked, {
       reason: explain(first, involved),

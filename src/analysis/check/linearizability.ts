@@ -8,10 +8,11 @@
  */
 import { byStart, filtered } from '../../kernel/collect.js';
 import { InvariantViolation, invariant } from '../../kernel/invariant.js';
+import { listed } from '../../kernel/text.js';
 import type { Json, Operation } from '../history/history.js';
 import type { ModelResponse } from '../results/check-result.js';
 import type { Verdict } from '../verdict.js';
-import { explainContradiction, explainStuck, type LinearizabilityFailure } from './explain.js';
+import { explainContradiction, explainStuck, type LinearizabilityFailure, operationName } from './explain.js';
 import { explainFailedEffect } from './failed-effects.js';
 import {
   type Decision,
@@ -20,11 +21,12 @@ import {
   type Specification,
   type State,
 } from './objects/specification.js';
-import { showJson } from './objects/value.js';
+import { sameJson, showJson } from './objects/value.js';
 import { type Partition, type PartitionOptions, partition } from './partition.js';
 import { cutAt, earliestStuck } from './search/earliest.js';
 import { createSearch, type Progress, SEARCH_DEFAULTS, type Search } from './search/search.js';
 import type { SearchOptions } from './search/walk.js';
+import { missingFrom } from './witness.js';
 import { fitsInZones } from './zones.js';
 
 export interface LinearizabilityBudget {
@@ -75,6 +77,46 @@ export function checkLinearizable(
   operations: readonly Operation[],
   spec: Specification,
   options: LinearizabilityOptions = {},
+): LinearizabilityResult {
+  const result = checkKeys(operations, spec, options);
+  return result.failure
+    ? { ...result, failure: completed(result.failure, operations, spec, options) }
+    : result;
+}
+
+/** The steps for all checks of parts of a history, which complete the operations of a failure. */
+const WITNESS_STEPS_MAX = 1_000_000;
+const ADDED_NAMED_MAX = 4;
+
+function completed(
+  failure: LinearizabilityFailure,
+  operations: readonly Operation[],
+  spec: Specification,
+  options: LinearizabilityOptions,
+): LinearizabilityFailure {
+  const { key, stuckAt, window, explanation } = failure;
+  const earlier = operations.filter(
+    (each) => each.start < stuckAt.end && (key === undefined || sameJson(each.key ?? null, key)),
+  );
+  let steps = WITNESS_STEPS_MAX;
+  const added = missingFrom(window, earlier, (part) => {
+    const own = steps > 0 ? checkKeys(part, spec, { ...options, budget: { steps } }) : undefined;
+    steps -= own?.steps ?? 0;
+    return own?.failure === undefined ? 'none' : own.failure.stuckAt.id === stuckAt.id ? 'same' : 'other';
+  });
+  if (added.length === 0) return failure;
+  const names = added.map((each) => operationName(spec, each));
+  return {
+    ...failure,
+    window: [...window, ...added].sort(byStart),
+    explanation: `${explanation} The contradiction also involves ${listed(names, ADDED_NAMED_MAX)}.`,
+  };
+}
+
+function checkKeys(
+  operations: readonly Operation[],
+  spec: Specification,
+  options: LinearizabilityOptions,
 ): LinearizabilityResult {
   const counts = (one: Operation) =>
     one.outcome !== 'fail' || (options.failed === 'observed' && spec.informativeWhenFailed?.(one) === true);

@@ -31,6 +31,7 @@ import { readLists } from './sessions/lists.js';
 import { findMissing } from './sessions/missing.js';
 import { type KnownOrder, orderVersions } from './sessions/order.js';
 import { gapOfServer } from './sessions/servers.js';
+import { withWitness } from './witness.js';
 
 export interface SessionOptions extends GuaranteeOptions {
   /** The order in which the writes of a key took effect, if known. Otherwise the order is inferred from the history. */
@@ -43,7 +44,13 @@ export interface SessionOptions extends GuaranteeOptions {
 }
 
 /** Checks operations, which must be sorted by invocation. */
-export function checkSessionGuarantee(
+export const checkSessionGuarantee = (
+  operations: readonly Operation[],
+  guarantee: GuaranteeName,
+  options: SessionOptions,
+): SessionResult => withWitness(operations, (part) => checkSessions(part, guarantee, options));
+
+function checkSessions(
   operations: readonly Operation[],
   guarantee: GuaranteeName,
   options: SessionOptions,

@@ -23,6 +23,7 @@ import {
   createEdgeCollector,
   type EdgeCollector,
   type Edges,
+  type Graph,
   PROCESS,
   REALTIME,
   RW,
@@ -31,6 +32,7 @@ import {
 } from './transactions/graph.js';
 import { type IsolationLevel, LEVELS, weakest, withWeaker } from './transactions/levels.js';
 import { analyseListAppend } from './transactions/list-append.js';
+import { realTimeCycle } from './transactions/real-time-cycle.js';
 import { analyseRwRegister } from './transactions/rw-register.js';
 import {
   cyclicParts,
@@ -38,10 +40,12 @@ import {
   type FoundCycle,
   type Link,
   searchCycles,
+  typeOf,
 } from './transactions/search.js';
 import { linkProcesses, linkRealTime } from './transactions/time.js';
 import type { Assumption } from './transactions/versions.js';
 import type { WriteIndex } from './transactions/writes.js';
+import { missingFrom } from './witness.js';
 
 export const TRANSACTION_MODELS = ['list-append', 'rw-register'] as const;
 export type TransactionModel = (typeof TRANSACTION_MODELS)[number];
@@ -68,6 +72,8 @@ export interface TransactionOptions {
  */
 export interface Anomaly extends Finding {
   readonly cycle?: readonly CycleStep[];
+  /** For a `witness`: the further transactions whose reads show the order of the versions. */
+  readonly readers?: readonly number[];
 }
 
 export interface TransactionResult {
@@ -79,6 +85,8 @@ export interface TransactionResult {
   readonly types: readonly string[];
   /** A few examples of each anomaly type that was found, whether or not it is forbidden. */
   readonly anomalies: readonly Anomaly[];
+  /** For a failure, the forbidden anomaly with the fewest transactions. It may be a special case of those that are counted. */
+  readonly witness?: Anomaly;
   /** Number of anomalies by type. */
   readonly counts: Readonly<Record<string, number>>;
   /** The weakest levels that are violated, weakest first. */
@@ -94,11 +102,27 @@ export interface TransactionResult {
 }
 
 const STEPS = 50_000_000;
+const REAL_TIME_STEPS = 5_000_000;
 
 export function checkTransactions(
   transactions: readonly Transaction[],
   options: TransactionOptions,
 ): TransactionResult {
+  const result = findAnomalies(transactions, options);
+  const { witness } = result;
+  if (witness === undefined) return result;
+  const listed = [...new Set(witness.transactions)].map((id) => transactions[id]!);
+  const added = missingFrom(listed, transactions, (part) => {
+    const renumbered = part.map((each, id) => ({ ...each, id }));
+    const { anomalies, types } = findAnomalies(renumbered, options);
+    const isSame = ({ type, transactions: ids }: Anomaly) =>
+      types.includes(type) && ids.every((id) => witness.transactions.includes(part[id]!.id));
+    return anomalies.some(isSame) ? 'same' : 'none';
+  });
+  return { ...result, witness: { ...witness, readers: added.map(({ id }) => id) } };
+}
+
+function findAnomalies(transactions: readonly Transaction[], options: TransactionOptions): TransactionResult {
   const levels = options.levels ?? (options.anomalies === undefined ? ['strong-serializable' as const] : []);
   const forbidden = new Set([...forbiddenBy(levels), ...withSpecialCases(options.anomalies ?? [])]);
   const findings = createFindings();
@@ -124,16 +148,11 @@ export function checkTransactions(
   for (const cycle of cycles.toSorted((a, b) => a.links.length - b.links.length)) {
     const count = (counts.get(cycle.type) ?? 0) + 1;
     counts.set(cycle.type, count);
-    if (count > EXAMPLES_MAX) continue;
-    const steps = explainSteps(cycle, history);
-    const ids = steps.map(({ from }) => from);
-    anomalies.push({
-      type: cycle.type,
-      transactions: ids,
-      cycle: steps,
-      explanation: explainCycle(cycle, steps),
-    });
+    if (count <= EXAMPLES_MAX) anomalies.push(anomalyOf(cycle, history));
   }
+  const witness = simplest(anomalies, forbidden, parts, history);
+  const longer = anomalies.findIndex(({ type }) => type === witness?.type);
+  if (witness !== undefined && longer >= 0) anomalies[longer] = witness;
   const out = ruledOutBy(counts.keys());
   const first = weakest(out);
   const unknowns = inconclusiveReasons(edges, analysis, search.notSearched, levels, out);
@@ -141,10 +160,11 @@ export function checkTransactions(
   const verdict = bad.length > 0 ? 'fail' : unknowns.length > 0 ? 'inconclusive' : 'pass';
   return {
     verdict,
-    reason: reasonOf(verdict, bad, unknowns, levels, anomalies),
+    reason: reasonOf(verdict, bad, unknowns, levels, witness),
     levels,
     types: [...bad, ...unknowns].sort(),
     anomalies,
+    ...(witness && { witness }),
     counts: Object.fromEntries(counts),
     ruledOut: first,
     alsoRuledOut: LEVELS.filter((level) => out.has(level) && !first.includes(level)),
@@ -153,6 +173,31 @@ export function checkTransactions(
     components: search.components,
     notSearched: search.notSearched,
   };
+}
+
+function anomalyOf(cycle: FoundCycle, history: History): Anomaly {
+  const steps = explainSteps(cycle, history);
+  const transactions = steps.map(({ from }) => from);
+  return { type: cycle.type, transactions, cycle: steps, explanation: explainCycle(cycle, steps) };
+}
+
+/** The first forbidden anomaly that is no cycle, or else the shortest forbidden cycle. */
+function simplest(
+  anomalies: readonly Anomaly[],
+  forbidden: ReadonlySet<string>,
+  parts: readonly Graph[],
+  history: History,
+): Anomaly | undefined {
+  const lengthOf = ({ cycle }: Anomaly) => (cycle === undefined ? 0 : cycle.length || Infinity);
+  const [best] = anomalies
+    .filter(({ type }) => forbidden.has(type))
+    .sort((a, b) => lengthOf(a) - lengthOf(b));
+  if (!best?.cycle?.length || !forbidden.values().some((type) => type.endsWith('-realtime'))) return best;
+  const accepts = (links: readonly Link[]) => forbidden.has(typeOf(links));
+  const links = realTimeCycle(parts, history.transactions, best.cycle.length, accepts, {
+    steps: REAL_TIME_STEPS,
+  });
+  return links ? anomalyOf({ type: typeOf(links), links, componentSize: links.length }, history) : best;
 }
 
 function analyse(
@@ -213,12 +258,11 @@ function reasonOf(
   bad: readonly string[],
   unknowns: readonly string[],
   levels: readonly IsolationLevel[],
-  anomalies: readonly Anomaly[],
+  worst: Anomaly | undefined,
 ): string | undefined {
   if (verdict === 'pass') return undefined;
   if (verdict === 'inconclusive')
     return unknowns.map((each) => INCONCLUSIVE_REASONS[each] ?? each).join('; ');
-  const worst = anomalies.find(({ type }) => bad.includes(type));
   const violated =
     levels.length === 0
       ? ''

@@ -110,7 +110,7 @@ const UNITS_MAX = 5;
 const ROUNDS = 2;
 
 /** Rounds the times of the faults and scheduled operations of an explicit case. */
-function withRoundTimes(first: Scenario, fails: (candidate: Scenario) => boolean): Scenario {
+export function withRoundTimes(first: Scenario, fails: (candidate: Scenario) => boolean): Scenario {
   let best = first;
   const { duration: end } = first;
   /** Tries rounder values of a time, the roundest first. `direction` tells which neighbour is tried first. */

@@ -22,6 +22,7 @@ import { controlsOf } from './controls.js';
 import { simplerDesign } from './design.js';
 import { explicit } from './explicit.js';
 import { type Cases, generateScenario } from './generate.js';
+import { smallerNearby } from './nearby-shrinking.js';
 import { printElsewhere } from './print-elsewhere.js';
 import { keyOf, noLargerThan, type ShrinkOptions, type Shrunk } from './shrink.js';
 import { inTwoStages } from './stages.js';
@@ -65,7 +66,13 @@ export function minimise(
       failedAt: failureIn(before)?.at,
       goOn,
     });
-    const last = simplerDesign(second, failing, models, signature, common);
+    const last = simplerDesign(
+      smallerNearby(second, models, signature, common),
+      failing,
+      models,
+      signature,
+      common,
+    );
     return noLargerThan(
       failing,
       random,

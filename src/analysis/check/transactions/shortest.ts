@@ -8,8 +8,8 @@ import { pushTo } from '../../../kernel/collect.js';
 import { components } from '../components.js';
 import type { Graph, Marks } from './graph.js';
 
-/** Number of additional start nodes to try for a shorter cycle after the first cycle is found. */
-const FURTHER_STARTS = 64;
+/** Once a cycle is known, the search for a shorter one may examine each edge this many times on average. */
+const FURTHER_PASSES = 200;
 
 export interface Budget {
   /** Remaining number of edges to examine. */
@@ -31,7 +31,7 @@ export type CycleSearchResult =
   | { readonly kind: 'none' }
   | { readonly kind: 'timeout' };
 
-export function shortestCycle(graph: Graph, query: CycleQuery, budget: Budget): CycleSearchResult {
+export function shortestCycle(graph: Graph, query: CycleQuery, given: Budget): CycleSearchResult {
   const { marks, closing, path } = query;
   const mark = graph[marks];
   const { of } = components(graph, mark, path);
@@ -50,12 +50,15 @@ export function shortestCycle(graph: Graph, query: CycleQuery, budget: Budget): 
   const queue = new Int32Array(graph.nodes);
   const closer = new Int32Array(graph.nodes).fill(-1);
   let best: readonly number[] | undefined;
-  let further = 0;
+  let budget = given;
   for (const [b, edges] of closers) {
-    if (best !== undefined && (best.length === 2 || further++ === FURTHER_STARTS)) break;
+    if (best?.length === 2) break;
     if (budget.steps <= 0) return best === undefined ? { kind: 'timeout' } : { kind: 'found', cycle: best };
     const found = searchFrom(b, edges, best === undefined ? Infinity : best.length);
-    if (found !== undefined && query.accepts(found)) best = found;
+    if (found === undefined || !query.accepts(found)) continue;
+    // A shorter cycle changes no verdict, so it must not use up the budget of other searches.
+    if (best === undefined) budget = { steps: FURTHER_PASSES * graph.target.length };
+    best = found;
   }
   if (best !== undefined) return { kind: 'found', cycle: best };
   return { kind: budget.steps <= 0 ? 'timeout' : 'none' };

@@ -10,7 +10,8 @@ import { withinLength } from './value-text.js';
  * How an entry is connected with the violation. If a counterexample is too long, the last scope is omitted first.
  *
  * - `marked`: the violation, a crash, a restart, or a difference from the passing run.
- * - `disputed`: other faults, the steps that store or carry the values of the violation, and those of its slot or term.
+ * - `disputed`: other faults, the steps that store or carry the values of the violation, those of its slot or term, and
+ *   those with an effect that hardly any other step has.
  * - `own`: the work of the operations or on the rows that the violation names.
  * - `related`: other work on the same keys, and work that belongs to no key.
  * - `without effect`: other steps that change no protocol state and send no response.
@@ -48,8 +49,8 @@ export interface Entry {
   describe(numberOf: (entry: Entry | undefined) => number): ChainStep;
 }
 
-/** A terminal lists at most this many steps. Those without an effect only fill a short list. */
-const SCREEN = { stepsMax: 32, filledTo: 16 };
+/** A terminal lists every step that has an effect. The others only fill a list up to this length. */
+const FILLED_TO = 16;
 
 /** Describes all entries, or `STEPS_MAX` of them. `differences` has the marks from the passing run. */
 export function described(entries: readonly Entry[], differences: ReadonlyMap<Entry, string>): Chain {
@@ -57,7 +58,7 @@ export function described(entries: readonly Entry[], differences: ReadonlyMap<En
   const ranked = byImportance(scopes);
   const shown = ranked.slice(0, STEPS_MAX).sort((a, b) => a - b);
   const effective = scopes.filter((scope) => SCOPES.indexOf(scope) < SCOPES.indexOf('without effect')).length;
-  const onScreen = ranked.slice(0, Math.min(SCREEN.stepsMax, Math.max(SCREEN.filledTo, effective)));
+  const onScreen = ranked.slice(0, Math.max(FILLED_TO, effective));
   const numbers = new Map<Entry | undefined, number>(shown.map((index, i) => [entries[index], i + 1]));
   return shown.map((index, i) => {
     const omittedBefore = index - (shown[i - 1] ?? -1) - 1;

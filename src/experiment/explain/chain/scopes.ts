@@ -6,11 +6,14 @@ import type { Subject } from '../../run/job.js';
 import { instanceTestOf, leavesOfStep } from './disputed-values.js';
 import { SCOPES, type Scope } from './entry.js';
 import { isLate } from './facts.js';
-import { isClock } from './leaves.js';
+import { isClock, shapeOf } from './leaves.js';
 import { isEqual, type Merged } from './merge.js';
 import { protocolChanges } from './protocol-state.js';
 import type { Scene } from './scene.js';
 import type { Witnesses } from './witnesses.js';
+
+/** A step is unusual if at most this many have its form. */
+const UNUSUAL_MAX = 2;
 
 /** @param steps the causal past of the violation */
 export function scopesOf(
@@ -22,6 +25,7 @@ export function scopesOf(
   const marked = new Set([...witnesses.steps, ...origins]);
   const served = servedScopes(steps, subject, witnesses);
   const isOfInstance = instanceTestOf(subject, witnesses.steps[0]!);
+  const alike = Map.groupBy(steps, (step) => formOf(step, scene));
   const scopeOf = (step: Merged): Scope => {
     const changes = protocolChanges(step, nodes);
     if (marked.has(step) || step.event.kind === 'crash' || step.event.kind === 'restart') return 'marked';
@@ -34,7 +38,10 @@ export function scopesOf(
       (changes.length > 0 && !facts.isQuiet(step)) ||
       isLate(step, facts) ||
       step.sent.some((each) => each.message.kind === 'reply' || premature.has(each));
-    return hasEffect ? (served.get(step) ?? 'related') : 'without effect';
+    if (!hasEffect) return 'without effect';
+    return alike.get(formOf(step, scene))!.length <= UNUSUAL_MAX
+      ? 'disputed'
+      : (served.get(step) ?? 'related');
   };
   const scopes = new Map(steps.map((step) => [step, scopeOf(step)]));
   // The sender of a message matters as much as its receiver, even if it changes nothing.
@@ -44,6 +51,17 @@ export function scopesOf(
       scopes.set(step.source!, SCOPES[rank]!);
   }
   return scopes;
+}
+
+/** What a step has in common with routine steps of its kind: its event, the fields that rise or fall, and what it sends. */
+function formOf(step: Merged, { facts, nodes }: Pick<Scene, 'facts' | 'nodes'>): string {
+  const changed = step.changes.map(
+    ({ path, before, after }) =>
+      `${shapeOf(path)} ${typeof after === 'number' && after < (before as number)}`,
+  );
+  const sent = step.sent.map(({ message }) => message.kind);
+  const event = [nodes[step.node]!.group.name, messageOf(step)?.kind, isLate(step, facts)];
+  return [...event, ...new Set(changed), ...new Set(sent)].join();
 }
 
 /** A step serves the request that it handles, or else that of the step that caused it. */

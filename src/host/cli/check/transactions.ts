@@ -78,6 +78,7 @@ export function checkTransactionsOf(
           ? []
           : wrapped(`Violated isolation levels: ${ruledOut.join(', ')}, and all stronger levels`)),
         ...(found.length === 0 ? [] : ['']),
+        ...(result.witness ? exampleText(result.witness, transactions) : []),
         ...Object.keys(counts).flatMap((type) => examplesText(type, result, transactions)),
       ],
       counts: [
@@ -100,22 +101,24 @@ const namesIn = <T extends string>(text: string | undefined, what: string, names
 
 function examplesText(
   type: string,
-  { anomalies, counts }: TransactionResult,
+  { anomalies, counts, witness }: TransactionResult,
   transactions: readonly Transaction[],
 ): readonly string[] {
   const shown = anomalies.filter((anomaly) => anomaly.type === type).slice(0, EXAMPLES_SHOWN);
   const more = (counts[type] ?? 0) - shown.length;
   return [
-    ...shown.flatMap((anomaly) => exampleText(anomaly, transactions)),
+    ...shown.flatMap((anomaly) =>
+      anomaly.transactions === witness?.transactions ? [] : exampleText(anomaly, transactions),
+    ),
     ...(more > 0 ? [`  … and ${more} more of ${type}`, ''] : []),
   ];
 }
 
 function exampleText(
-  { type, explanation, cycle, transactions: ids }: Anomaly,
+  { type, explanation, cycle, transactions: ids, readers = [] }: Anomaly,
   all: readonly Transaction[],
 ): readonly string[] {
-  const involved = ids.slice(0, 8).map((id, at) => {
+  const involved = [...ids, ...readers].map((id, at) => {
     const { process, index, outcome, steps } = all[id]!;
     const text = JSON.stringify(steps);
     const cut = text.length > STEPS_SHOWN ? `${text.slice(0, STEPS_SHOWN)}…` : text;
