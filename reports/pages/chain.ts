@@ -5,12 +5,13 @@ import type { Chain, ChainStep } from '../../src/analysis/results/chain.js';
 import { STEP_LENGTH_MAX } from '../../src/analysis/results/chain-limits.js';
 import { sumOf } from '../../src/kernel/collect.js';
 import { cellLines, titleLines, titlesOf } from './connections.js';
-import { type Block, paragraph, right, table } from './page.js';
+import { type Block, only, paragraph, right, table } from './page.js';
 import { printable } from './printable.js';
 import { wrap } from './terminal-text.js';
 
 const TITLE = 'Steps that lead to the violation';
-const marksOf = ({ isWitness, difference }: ChainStep) => (difference ? '≠' : '') + (isWitness ? '*' : '');
+export const marksOf = ({ isWitness, difference }: ChainStep) =>
+  (difference ? '≠' : '') + (isWitness ? '*' : '');
 
 function legendOf(chain: Chain): string {
   const parts = [
@@ -20,7 +21,9 @@ function legendOf(chain: Chain): string {
   return parts.length === 0 ? '' : ` (${parts.join(', ')})`;
 }
 
-function omissionTexts(chain: Chain): string[] {
+export const titleOf = (chain: Chain): string => TITLE + legendOf(chain);
+
+export function omissionTexts(chain: Chain): string[] {
   const count = sumOf(chain, ({ omittedBefore = 0 }) => omittedBefore);
   if (count === 0) return [];
   return [
@@ -28,7 +31,13 @@ function omissionTexts(chain: Chain): string[] {
   ];
 }
 
-const gapText = (count: number) => `(${formatCount(count, 'step')} omitted)`;
+export const gapText = (count: number) => `(${formatCount(count, 'step')} omitted)`;
+
+/** The steps among the details of a result. A terminal has a leading chain already. */
+export const chainDetails = (steps: Chain = [], isLeading: boolean): Block[] => [
+  ...only('pages', steps.length === 0 ? [] : [{ kind: 'chain', steps }]),
+  ...only('terminal', isLeading ? [] : chainBlocks(steps)),
+];
 
 export function chainBlocks(chain: Chain = []): Block[] {
   if (chain.length === 0) return [];
@@ -45,7 +54,7 @@ export function chainBlocks(chain: Chain = []): Block[] {
   });
   const events = { title: titles.length > 0 ? 'Other events' : 'Event', align: 'left', weight: 9 } as const;
   return [
-    paragraph(`${TITLE}${legendOf(chain)}:`),
+    paragraph(`${titleOf(chain)}:`),
     { ...table([right('Step', 9), right('Time', 1), ...titles, events], rows), isWhole: true },
     ...omissionTexts(chain).map((text) => paragraph(text)),
   ];
@@ -102,7 +111,7 @@ export function wholeChainLines(chain: Chain, width: number, bold = (text: strin
   const room = width - margin;
   const titles = titlesOf(chain);
   return [
-    ...[...wrap(`${TITLE}${legendOf(chain)}:`, width), ...lines(-1, titleLines(titles, room))].map((line) =>
+    ...[...wrap(`${titleOf(chain)}:`, width), ...lines(-1, titleLines(titles, room))].map((line) =>
       bold(line),
     ),
     ...chain.flatMap((step, i) => {

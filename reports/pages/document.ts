@@ -6,7 +6,9 @@
 import type { Assumption } from '../../src/analysis/results/assumption.js';
 import { listed } from '../../src/kernel/text.js';
 import { assumptionBlocks } from './assumptions.js';
-import { escapeHtml, writeBlocks as writeHtml } from './html.js';
+import { chainBlocks } from './chain.js';
+import { escapeHtml } from './escape-html.js';
+import { writeBlocks as writeHtml } from './html.js';
 import { htmlDocument } from './html-report.js';
 import { escapeMarkdown, writeBlocks as writeMarkdown } from './markdown.js';
 import { withRowsCapped } from './markdown-report.js';
@@ -184,10 +186,13 @@ function evidenceOf({ blocks }: DocumentPart, earlier: readonly DocumentPart[]):
       : ['answer', 'check', 'table', 'chain'].includes(block.kind);
   const charts = blocksOf(shown, 'chart').filter(({ isDiagram }) => !isDiagram);
   return [
-    ...shown.filter(isWanted).flatMap(forReaders).flatMap(withRowsCapped),
+    ...shown.filter(isWanted).flatMap(forReaders).flatMap(withRowsCapped).flatMap(printed),
     ...charts.filter(({ isExplanation }, i) => i === 0 || isExplanation),
   ];
 }
+
+/** A document is read on paper, so it has the table of the steps in place of their viewer. */
+const printed = (block: Block): Block[] => (block.kind === 'chain' ? chainBlocks(block.steps) : [block]);
 
 /** The readers of a document do not run the command, so they get facts in place of advice on options . */
 function forReaders(block: Block): Block[] {

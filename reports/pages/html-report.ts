@@ -7,7 +7,8 @@
 
 import type { Assumption } from '../../src/analysis/results/assumption.js';
 import { assumptionBlocks } from './assumptions.js';
-import { escapeHtml, POLICY, writeBlocks } from './html.js';
+import { escapeHtml } from './escape-html.js';
+import { POLICY, writeBlocks } from './html.js';
 import { REPORT_STYLE, STYLE } from './html-style.js';
 import { writeSummary } from './html-summary.js';
 import {
@@ -32,11 +33,12 @@ export function writeHtml({ title, blocks }: Page, assumptions: readonly Assumpt
   const leading = leadingBlocks(blocks);
   const pictures = blocksOf(leading, 'chart');
   const diagram = pictures.find(({ isDiagram }) => isDiagram);
-  const charts = pictures.filter((each) => each !== diagram);
-  // The statements of connections prove a violation better than any chart. Other steps stand in for a missing chart.
-  const chains = blocksOf(leading, 'chain').filter(
-    ({ steps }) => charts.length === 0 || steps.some(({ column }) => column),
-  );
+  const [chain] = blocksOf(leading, 'chain');
+  // The statements of connections prove a violation better than any chart. Other steps need the whole width.
+  const chains = chain?.steps.some(({ column }) => column) ? [chain] : [];
+  const viewer = chain && chains.length === 0 ? writeBlocks([chain]) : '';
+  const charts = pictures.filter((each) => each !== diagram && !(viewer && each.name === 'space-time'));
+  const details = blocks.filter((each) => !(viewer && each.kind === 'chain' && each.steps === chain?.steps));
   const lead = chains.length > 0 ? undefined : charts[0];
   const others = charts.filter((each) => each !== lead);
   const numbers = blocksOf(leading, 'table').find((each) => !isOfPhases(each));
@@ -47,12 +49,13 @@ export function writeHtml({ title, blocks }: Page, assumptions: readonly Assumpt
   const summary = writeSummary(title, leading, isLeft ? numbersTable : '');
   const into = (section: Section, some: readonly Block[]) => some.map((block) => ({ ...block, section }));
   const assumed = titled('Assumptions', assumptionBlocks(assumptions));
-  const sections = sectionsOf([...into('evidence', summary.rest), ...into('reproduce', assumed), ...blocks]);
+  const sections = sectionsOf([...into('evidence', summary.rest), ...into('reproduce', assumed), ...details]);
   return htmlDocument(title, [
     '<section class="overview">',
     `<div class="summary">${summary.html}</div>`,
     proof === '' ? '' : `<div class="proof">${proof}</div>`,
     '</section>',
+    viewer && `<section id="steps"><h2>Counterexample</h2>${viewer}</section>`,
     diagram ? `<section class="diagram"><h2>System</h2>${writeBlocks([diagram])}</section>` : '',
     others.length > 0
       ? `<section><h2>More charts</h2><div class="charts">${writeBlocks(others)}</div></section>`

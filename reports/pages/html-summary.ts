@@ -6,7 +6,8 @@
  */
 import { formatCount } from '../../src/analysis/format.js';
 import { short } from '../charts/text.js';
-import { answerHtml, escapeHtml, remarkHtml, writeBlocks } from './html.js';
+import { escapeHtml } from './escape-html.js';
+import { answerHtml, remarkHtml, writeBlocks } from './html.js';
 import { checkText, distinctLabels, observedText, signOf, withUnitsJoined } from './overview.js';
 import {
   answerText,

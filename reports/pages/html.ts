@@ -3,6 +3,7 @@ import type { Verdict } from '../../src/analysis/verdict.js';
 import { seconds } from '../charts/text.js';
 import { chainBlocks } from './chain.js';
 import { withCheckTable } from './check-table.js';
+import { escapeHtml } from './escape-html.js';
 import {
   addressOf,
   type Block,
@@ -16,7 +17,7 @@ import {
   type Table,
   type TimelineLine,
 } from './page.js';
-import { printable } from './printable.js';
+import { viewerHtml } from './viewer.js';
 
 /** The content security policy, which forbids loading or running anything. Styles and images are inline. */
 export const POLICY =
@@ -24,16 +25,6 @@ export const POLICY =
 
 export const writeBlocks = (blocks: readonly Block[]): string =>
   withCheckTable(shownOn('pages', blocks)).map(block).join('\n');
-
-/** Escapes text for content and for double-quoted attributes. */
-export function escapeHtml(text: string): string {
-  return printable(text)
-    .replace(/&/g, '&amp;')
-    .replace(/</g, '&lt;')
-    .replace(/>/g, '&gt;')
-    .replace(/"/g, '&quot;')
-    .replace(/'/g, '&#39;');
-}
 
 function block(item: Exclude<Block, { kind: 'check' }>): string {
   switch (item.kind) {
@@ -51,7 +42,10 @@ function block(item: Exclude<Block, { kind: 'check' }>): string {
     case 'remark':
       return `<p><b>${escapeHtml(item.label)}:</b> ${remarkHtml(item, escapeHtml)}</p>`;
     case 'chain':
-      return writeBlocks(chainBlocks(item.steps));
+      // The statements of connections are easier to compare side by side.
+      return item.steps.some(({ column }) => column)
+        ? writeBlocks(chainBlocks(item.steps))
+        : viewerHtml(item.steps);
     case 'basis':
       return `<p class="note">Based on ${escapeHtml(item.text)}.</p>`;
     case 'story':

@@ -6,7 +6,7 @@ import { findings, huntCharts } from '../charts/index.js';
 import { capital } from '../charts/text.js';
 import { uncontrolledTexts } from '../uncontrolled-text.js';
 import { searchNote } from './advice.js';
-import { chainBlocks } from './chain.js';
+import { chainDetails } from './chain.js';
 import { huntOverview } from './hunt-overview.js';
 import {
   conditionBlocks,
@@ -96,8 +96,7 @@ function failure(group: FailureGroup, ordinal: number, result: HuntResult): Bloc
     { kind: 'heading', text: `Failure ${ordinal}: ${signature}` },
     ...(minimal === null || minimal.context === '' ? [] : [paragraph(minimal.context)]),
     paragraph(minimal?.explanation ?? explanation),
-    // A terminal has the steps of the first failure among the leading blocks.
-    ...(ordinal === 1 ? only('pages', chainBlocks(minimal?.chain)) : chainBlocks(minimal?.chain)),
+    ...chainDetails(minimal?.chain, ordinal === 1),
     note(`Failed in ${howOften(group, result.seeds)}.`),
     ...(group.notRepeated ? uncontrolledTexts(result.uncontrolled, group.notRepeated) : []).map(paragraph),
     ...(minimal === null ? [] : smallest(minimal, result)),

@@ -16,7 +16,7 @@ import { periodText } from '../follow-up-text.js';
 import { reasonText } from '../reason-text.js';
 import { steadinessText } from '../steadiness-text.js';
 import { searchNote } from './advice.js';
-import { chainBlocks } from './chain.js';
+import { chainDetails } from './chain.js';
 import { costBlocks } from './cost.js';
 import { budgetBlocks } from './error-budget.js';
 import { type Overview, type ResultPage, resultPage, sentence } from './overview.js';
@@ -174,8 +174,7 @@ function failure(
         ? [note(`Showing the first ${FAILING_MAX} of ${rows.length} operations.`)]
         : []),
     ]),
-    // The first screen of a page has no room for the steps.
-    ...(isChainLeading ? only('pages', chainBlocks(timeline.chain)) : chainBlocks(timeline.chain)),
+    ...chainDetails(timeline.chain, isChainLeading),
     ...(timeline.steps
       ? [
           table(

@@ -7,6 +7,7 @@ import {
   defineModel,
   duration,
   type Model,
+  messages,
   nodes,
   type Request,
   share,
@@ -143,4 +144,29 @@ test('a measure is a parameter without a default', () => {
   expect(inferred.measures?.length).toEqual({ kind: 'count', doc: 'length of the queue' });
   expect(params.keep.default).toBe('1s');
   expect([misspelt.length, declaredWrongly.length]).toEqual([1, 8]);
+});
+
+test('messages and conditions are written once', () => {
+  const voter = defineModel({
+    ...{ name: 'voter', about: '', source: '', leavesOut: '', params: {} },
+    messages: messages<{ kind: 'vote'; term: number }>(),
+    sometimes: ['a vote arrives'],
+    init: () => ({ term: 0 }),
+    on: {
+      request(state, _request, ctx) {
+        ctx.broadcast({ kind: 'vote', term: state.term });
+        // @ts-expect-error: a message without its field
+        ctx.broadcast({ kind: 'vote' });
+      },
+      vote(state, { term }, ctx) {
+        state.term = term;
+        ctx.sometimes('a vote arrives');
+      },
+    },
+  });
+  const declared: Partial<Model<{ params: typeof params; state: null }>> = {
+    sometimes: ['any'],
+    rules: ['any'],
+  };
+  expect([voter.sometimes, declared.sometimes]).toEqual([['a vote arrives'], ['any']]);
 });

@@ -5,7 +5,7 @@
  * Durations are 0, so that the same run produces the same file.
  */
 import type { Verdict } from '../../../src/analysis/verdict.js';
-import { escapeHtml } from '../html.js';
+import { escapeHtml } from '../escape-html.js';
 import { type Check, type Suite, verdictOf } from './suite.js';
 
 export function junitOf(suites: readonly Suite[]): string {

@@ -3,7 +3,7 @@
  * explanations of failures and tables. Stays below GitHub's size limit.
  */
 import { type Verdict, worst } from '../../../src/analysis/verdict.js';
-import { escapeHtml } from '../html.js';
+import { escapeHtml } from '../escape-html.js';
 import { escapeMarkdown, writeBlocks } from '../markdown.js';
 import { paragraph, table, verdictCell } from '../page.js';
 import type { Problem, Suite } from './suite.js';

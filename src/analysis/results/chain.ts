@@ -30,6 +30,14 @@ const step = record('One event, or several events of the same kind. Steps are nu
     title: text('The node of the program, and the number of the connection.'),
     text: text('The statement and its result.'),
   }).exactOptional(),
+  key: text('The key of the operation that the step serves, if there is one.').exactOptional(),
+  states: list(
+    'The states that differ from those at the previous step. Absent if there are none, or if the run is too long to keep them.',
+    record('The state of a node after the step.', {
+      node: text('The node.'),
+      fields: texts('Each field with its value.'),
+    }),
+  ).exactOptional(),
   messages: list('The messages to draw.', message),
 });
 

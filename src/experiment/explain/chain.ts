@@ -27,6 +27,9 @@ import { loggedAction, loggedEntries } from './chain/program-entries.js';
 /** The maximum number of steps that are kept. Older steps are dropped. */
 const JOURNAL_MAX = 100_000;
 
+/** The states of the nodes are kept for a run with at most this many steps. */
+const STATES_MAX = 4000;
+
 const OF_ONE_MESSAGE: readonly string[] = ['hold-next', 'drop-next'];
 
 /** What is needed to repeat a run with a change. */
@@ -92,6 +95,7 @@ function collecting(from: Instant, to: Instant) {
   const journal: Journal = {
     from,
     to,
+    keepsStates: () => steps.length < STATES_MAX && from === 0,
     add(step, world) {
       nodes = world.nodes;
       modelLog.add(step, world);

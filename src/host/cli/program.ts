@@ -369,7 +369,10 @@ program
       TIME_UNITS,
     ),
   )
-  .option('--json', 'print the result as one JSON object')
+  .optionsGroup('Output:')
+  .option('--json', 'print the result as one JSON object, and write no report')
+  .option('--out <folder>', 'folder for the report of a failure', 'out')
+  .option('--no-report', 'skip the report')
   .action(lazily(async () => (await import('./commands/check.js')).check));
 
 program

@@ -12,7 +12,8 @@ async function importSource(path) {
   return import(`data:text/javascript,${encodeURIComponent(outputFiles[0].text)}`);
 }
 
-const { escapeHtml, POLICY } = await importSource('reports/pages/html.ts');
+const { escapeHtml } = await importSource('reports/pages/escape-html.ts');
+const { POLICY } = await importSource('reports/pages/html.ts');
 const { STYLE } = await importSource('reports/pages/html-style.ts');
 const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
 const { outputFiles, metafile } = await build({

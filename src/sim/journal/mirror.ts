@@ -56,6 +56,11 @@ export class Mirror {
     return changes;
   }
 
+  /** The state at the last comparison. */
+  copy(): unknown {
+    return plain(this.root);
+  }
+
   private refresh(old: unknown, live: unknown, changes: Change[] | undefined): unknown {
     if (typeof live === 'function') return this.replace(old, undefined, changes);
     if (!isObject(live)) return this.replace(old, live, changes);

@@ -58,6 +58,8 @@ export interface Step {
   /** The number of the step that sent the message or started the work, if it is known. */
   readonly cause: number | undefined;
   readonly changes: Change[];
+  /** A copy of the node's state after a step that changed it, while the journal asks for that. */
+  state?: unknown;
   readonly sent: Flight[];
   /** The values that the node passed to `ctx.track`, such as its new role. */
   readonly marks: string[];

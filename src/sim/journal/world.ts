@@ -21,6 +21,8 @@ export interface Journal {
   /** Steps outside this period are not reported, except earlier crashes and restarts, whose losses last. */
   readonly from: Instant;
   readonly to: Instant;
+  /** Whether the next step that changes a state should have a copy of it. */
+  keepsStates?(): boolean;
   /** Receives each step when it has ended. */
   add(step: Step, world: Pick<World, 'nodes' | 'giveUp' | 'programs'>): void;
   /** Receives each line that a program logs, also outside the period. */
@@ -152,7 +154,7 @@ export class JournalledWorld extends World {
       crashed: (lost) => {
         this.lost = pending.slice(pending.length - lost);
         // The restart is compared with this copy, even if the node has had no step in the period.
-        if (!this.isOver && !this.mirrors.has(node.id)) this.mirror(node);
+        if (!this.isOver && !this.mirrors.has(node.id)) this.mirrors.set(node.id, this.mirrorOf(node));
       },
     };
   }
@@ -198,7 +200,8 @@ export class JournalledWorld extends World {
     const isEarly = at < this.journal.from;
     const isWanted = !this.isOver && (!isEarly || event.kind === 'crash' || event.kind === 'restart');
     const isCompared = isWanted && run !== undefined && event.kind !== 'send';
-    if (isCompared && node.state !== undefined && !this.mirrors.has(id)) this.mirror(node);
+    if (isCompared && node.state !== undefined && !this.mirrors.has(id))
+      this.mirrors.set(id, this.mirrorOf(node));
     if (isWanted) this.open.push(step);
     this.running = step;
     try {
@@ -211,16 +214,19 @@ export class JournalledWorld extends World {
       // The copy of the state survives a crash, so the changes at a restart show what the node has forgotten.
       if (isCompared && node.state !== undefined)
         for (const change of this.mirrors.get(id)?.update(node.state) ?? []) step.changes.push(change);
+      const isNew = step.changes.length > 0 || event.kind === 'start' || event.kind === 'restart';
+      if (isCompared && isNew && node.state !== undefined && this.journal.keepsStates?.())
+        step.state = (this.mirrors.get(id) ?? this.mirrorOf(node)).copy();
       if (isEarly && isCompared) this.mirrors.delete(id);
       if (outer === undefined) for (const each of this.open.splice(0)) this.journal.add(each, this);
     }
   }
 
-  private mirror({ id, state, ctx }: Node): void {
+  private mirrorOf({ state, ctx }: Node): Mirror {
     const foreign = new Set<unknown>([ctx, ctx.params, ctx.disk, ctx.kinds]);
     const isForeign = (value: object) =>
       foreign.has(value) || value instanceof NodeMeter || value instanceof End;
-    this.mirrors.set(id, new Mirror(state, isForeign));
+    return new Mirror(state, isForeign);
   }
 }
 

@@ -77,6 +77,13 @@ describe('a scenario without a file', () => {
     expect(runScenario(loadScenario(object)).record.clients[0]!.operations.length).toBeGreaterThan(5);
   });
 
+  test('refuses a model with an async handler', () => {
+    const model = { ...durable, on: { async request() {} } };
+    expect(() => loadScenario({ ...object, nodes: { store: { model } } })).toThrow(
+      /request is an async function.*generator/,
+    );
+  });
+
   test('is checked like a file', () => {
     expect(() => loadScenario({ ...object, duraton: '1s' })).toThrow('did you mean duration?');
   });

@@ -1,6 +1,6 @@
 /** Ten bugs in five protocols that Foretell does not ship: each is found, shown in the terminal, and kept by its regression. */
 
-import { copyFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, rmSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { formatStepTime } from '../../../src/analysis/format.js';
 import { runCase } from '../../../src/experiment/hunt/case.js';
@@ -23,7 +23,6 @@ const protocolOf = (bug: string): Protocol => BUGS.find((each) => each.bug === b
 const found = once((bug: string) => {
   const { scenario } = planted(protocolOf(bug), bug);
   const message = messageOf(() => assertHolds(loadScenario(scenario), { out: OUT }));
-  writeFileSync(`/tmp/props/msg-${bug.replaceAll(' ', '-')}.txt`, message);
   return { message, file: /foretell replay (\S+)/.exec(message)![1]! };
 });
 

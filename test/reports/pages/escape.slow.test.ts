@@ -1,7 +1,7 @@
 /** Names and values from a scenario are escaped in every file, whatever they contain. */
 
 import { expect, test } from 'vitest';
-import { escapeHtml } from '../../../reports/pages/html.js';
+import { escapeHtml } from '../../../reports/pages/escape-html.js';
 import { type Report, renderComparison, renderHunt, renderSizing } from '../../../reports/pages/index.js';
 import { escapeMarkdown, inlineCode } from '../../../reports/pages/markdown.js';
 import { addressOf } from '../../../reports/pages/page.js';

@@ -60,12 +60,16 @@ export function described(entries: readonly Entry[], differences: ReadonlyMap<En
   const effective = scopes.filter((scope) => SCOPES.indexOf(scope) < SCOPES.indexOf('without effect')).length;
   const onScreen = ranked.slice(0, Math.max(FILLED_TO, effective));
   const numbers = new Map<Entry | undefined, number>(shown.map((index, i) => [entries[index], i + 1]));
+  const known = new Map<string, string>();
   return shown.map((index, i) => {
     const omittedBefore = index - (shown[i - 1] ?? -1) - 1;
     const difference = differences.get(entries[index]!);
-    const { line, ...step } = entries[index]!.describe((entry) => numbers.get(entry) ?? 0);
+    const { line, states = [], ...step } = entries[index]!.describe((entry) => numbers.get(entry) ?? 0);
+    const changed = states.filter(({ node, fields }) => known.get(node) !== fields.join());
+    for (const { node, fields } of changed) known.set(node, fields.join());
     return {
       ...step,
+      ...(changed.length > 0 && { states: changed }),
       ...(onScreen.includes(index) && { line: line ?? withinLength(step.text) }),
       ...(difference !== undefined && { difference }),
       ...(omittedBefore > 0 && { omittedBefore }),

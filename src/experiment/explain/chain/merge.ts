@@ -40,6 +40,7 @@ export function merged(steps: readonly Step[]): { all: Merged[]; byId: ReadonlyM
       source.marks.push(...marks);
       source.violated.push(...violated);
       source.until = at;
+      source.state = step.state ?? source.state;
       byId.set(id, source);
     } else if (event.kind !== 'miss' && event.kind !== 'fault') {
       const own = {

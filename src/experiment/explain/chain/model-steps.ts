@@ -17,6 +17,7 @@ import { type Merged, merged } from './merge.js';
 import { protocolChanges, protocolFieldsOf } from './protocol-state.js';
 import type { Scene } from './scene.js';
 import { scopesOf } from './scopes.js';
+import { keyOf, statesIn } from './states.js';
 import { eventText, sentTexts } from './step-text.js';
 import { changeTexts, withRanges } from './value-text.js';
 import { type Witnesses, witnessesOf } from './witnesses.js';
@@ -59,6 +60,7 @@ export function modelEntries(subject: Subject, steps: readonly Step[], nodes: No
     premature: prematureIn(past, byId),
   };
   const scopes = scopesOf(past, subject, scene);
+  const statesAfter = statesIn(past, naming);
   const entryOf = new Map<Merged | Flight | undefined, Entry>();
   return folds.map((fold) => {
     const first = fold[0]!;
@@ -67,14 +69,17 @@ export function modelEntries(subject: Subject, steps: readonly Step[], nodes: No
       at: first.at,
       scope: scopes.get(first)!,
       actions: () => (isCompared ? [actionOf(first, nodes)] : []),
-      describe: (numberOf) =>
-        describe(fold, numberOf(entry), {
+      describe: (numberOf) => ({
+        ...describe(fold, numberOf(entry), {
           ...scene,
           // A monitor names the nodes of clients, whereas a checker names their processes.
           ...(subject.violation === undefined && { processOf: processNames(scene, first.at) }),
           lineOf: ({ step = -1 }) => numberOf(entryOf.get(byId.get(step))),
           isShown: (flight) => numberOf(entryOf.get(flight)) > 0,
         }),
+        ...keyOf(first, scene),
+        states: statesAfter(fold.findLast((step) => step === fold.find(({ node }) => node === step.node))!),
+      }),
     };
     // A repetition has another time than its line, so nothing refers to it.
     for (const step of fold)

@@ -60,7 +60,7 @@ function formOf(step: Merged, { facts, nodes }: Pick<Scene, 'facts' | 'nodes'>):
       `${shapeOf(path)} ${typeof after === 'number' && after < (before as number)}`,
   );
   const sent = step.sent.map(({ message }) => message.kind);
-  const event = [nodes[step.node]!.group.name, messageOf(step)?.kind, isLate(step, facts)];
+  const event = [nodes[step.node]!.name.split('/')[0], messageOf(step)?.kind, isLate(step, facts)];
   return [...event, ...new Set(changed), ...new Set(sent)].join();
 }
 

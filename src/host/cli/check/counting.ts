@@ -39,6 +39,7 @@ export function checkCountingOf(
   const metrics = Object.entries(map).flatMap(metricText);
   return {
     verdict,
+    failure: failures[0],
     json: {
       history: file,
       checker,

@@ -68,6 +68,7 @@ export function checkOperationsOf(
   const { operations, keys, ok, fail, info } = summary;
   return {
     verdict,
+    failure,
     json: {
       history: file,
       model,

@@ -12,6 +12,17 @@ export interface CheckOutput {
   readonly verdict: Verdict;
   readonly text: string;
   readonly json: CheckResult;
+  readonly failure?: Counterexample | undefined;
+}
+
+/** A failure, with its operations or transactions in the order of their invocations. */
+export interface Counterexample {
+  readonly explanation: string;
+  readonly window: readonly (Pick<
+    Operation,
+    'process' | 'f' | 'input' | 'output' | 'outcome' | 'start' | 'end'
+  > &
+    Partial<Pick<Operation, 'key' | 'invokedAt' | 'completedAt'>>)[];
 }
 
 interface CheckText {

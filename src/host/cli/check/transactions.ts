@@ -11,7 +11,7 @@ import type { HistoryText } from '../../../analysis/history/event-fields.js';
 import type { Transaction } from '../../../analysis/history/transaction.js';
 import { known } from '../option-values.js';
 import type { InitialState } from './operations.js';
-import { accepted, type CheckOutput, resultText, wrapped } from './output.js';
+import { accepted, type CheckOutput, type Counterexample, resultText, wrapped } from './output.js';
 
 export interface TransactionFlags {
   readonly levels?: readonly string[];
@@ -57,6 +57,7 @@ export function checkTransactionsOf(
   const summary = { transactions: transactions.length, committed: checkedCount, dependencies, components };
   return {
     verdict,
+    failure: result.witness && counterexampleOf(result.witness, transactions),
     json: {
       history: file,
       model,
@@ -90,6 +91,19 @@ export function checkTransactionsOf(
       notes,
     }),
   };
+}
+
+function counterexampleOf(
+  { type, explanation, transactions: ids, readers = [] }: Anomaly,
+  all: readonly Transaction[],
+): Counterexample {
+  const window = [...ids, ...readers].map((id, at) => ({
+    ...all[id]!,
+    f: `T${at + 1}`,
+    input: null,
+    output: all[id]!.steps,
+  }));
+  return { explanation: `${type}: ${explanation}`, window: window.sort((a, b) => a.start - b.start) };
 }
 
 /** Parses a comma-separated list. Names may start with a colon, as in Elle. */

@@ -4,12 +4,12 @@ import { type ReadOptions, readHistory } from '../../../analysis/history/read-hi
 import { worst } from '../../../analysis/verdict.js';
 import type { Json } from '../../../kernel/json.js';
 import { readText } from '../../files/read.js';
-import { printJson, printText } from '../../files/terminal.js';
+import { printError, printJson, printText } from '../../files/terminal.js';
 import { checkNames, checksOf, isModulePath, notesOnFlags } from '../check/checks.js';
 import { type CountingFlags, checkCountingOf } from '../check/counting.js';
 import { type Requested, withExpectations } from '../check/expectations.js';
 import { checkOperationsOf, type InitialState, type OperationFlags } from '../check/operations.js';
-import type { CheckOutput } from '../check/output.js';
+import type { CheckOutput, Counterexample } from '../check/output.js';
 import { loadSpecification } from '../check/specification.js';
 import { checkTransactionsOf, type TransactionFlags } from '../check/transactions.js';
 import { exitOf, UsageError } from '../exit.js';
@@ -22,6 +22,8 @@ export interface CheckOptions
     Requested {
   readonly initial?: string;
   readonly json?: boolean;
+  readonly out: string;
+  readonly report: boolean;
 }
 
 /** The maximum size of a history file. The whole file is read into memory. */
@@ -49,7 +51,20 @@ export async function check(file: string, given: CheckOptions): Promise<number> 
   const text = outputs.map((output) => output.text).join('\n');
   if (options.json) printJson(json);
   else printText(text);
+  const failures = outputs.flatMap((output) => (output.verdict === 'fail' && output.failure) || []);
+  if (failures.length > 0 && options.report && !options.json) await report(file, failures, options.out);
   return exitOf([verdict]);
+}
+
+/** A history may be checked where nothing can be written, so the exit code stays that of the verdict. */
+async function report(file: string, failures: readonly Counterexample[], out: string): Promise<void> {
+  const { writeReport } = await import('../check/report.js');
+  try {
+    printText(`\nReport: ${writeReport(file, failures, out)}\n`);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    printError(`${error.message}; no report was written\n`);
+  }
 }
 
 /**

@@ -4,6 +4,7 @@
  * Saved regression cases run first.
  */
 
+import { join, relative } from 'node:path';
 import { suiteOfHunt } from '../../../../reports/pages/ci/hunt-suite.js';
 import { foundSummary, huntSummary } from '../../../../reports/pages/hunt-page.js';
 import type { HuntResult } from '../../../analysis/results/hunt.js';
@@ -99,10 +100,14 @@ async function huntFile(
     replays: new Map([...recurred.replays, ...replays]),
     contents: async () =>
       withReport(await contents(), options, ({ renderHunt }) =>
-        renderHunt(result, {
-          assumptions: assumptionsOf(loaded, VARIED),
-          origin: originOf([source], options.set),
-        }),
+        // The links of the report are relative to its own path.
+        renderHunt(
+          { ...result, files: { report: relative('', join(place.path, 'report.html')) } },
+          {
+            assumptions: assumptionsOf(loaded, VARIED),
+            origin: originOf([source], options.set),
+          },
+        ),
       ),
   });
   if (

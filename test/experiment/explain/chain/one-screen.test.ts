@@ -1,5 +1,6 @@
 /** What a terminal shows of a counterexample. */
 import { expect, test } from 'vitest';
+import { STEPS_MAX } from '../../../../src/analysis/results/chain-limits.js';
 import type { AnyModel } from '../../../../src/model/index.js';
 import { parsed } from '../../../support/evaluated.js';
 import type { Ctx } from '../../../support/world.js';
@@ -7,6 +8,7 @@ import { explainedRun } from './explained.js';
 
 interface State {
   readonly work: Record<string, string>;
+  level?: number;
   picked?: string;
   published?: string | undefined;
 }
@@ -34,6 +36,7 @@ async function chainOf(protocolState?: readonly string[]) {
     on: {
       token(state: State, { hop }: { hop: number }, ctx: Ctx) {
         state.work[`job-${hop}`] = 'done';
+        state.level = hop === 70 ? 0 : hop;
         if (hop >= 20) state.picked ??= hop === 20 ? 'walnut' : 'cherry';
         if (hop >= 220) state.published = state.picked;
         if (hop <= 220) ctx.setTimer({ kind: 'pass', hop: hop + 1 }, 1000);
@@ -60,8 +63,14 @@ test('the steps that first store the values of a violation are listed and marked
     'published = cherry',
   ]);
   const lines = chain.flatMap(({ line }) => line ?? []);
-  expect(lines).toHaveLength(32);
+  expect(lines).toHaveLength(STEPS_MAX);
   expect(lines.join()).toContain('work[');
+});
+
+test('a step with an unusual effect is listed, however far it is from the marked ones', async () => {
+  const lines = (await chainOf()).map(({ line }) => line);
+  expect(lines.join('\n')).toContain('level 68 → 0');
+  expect(lines.join('\n')).not.toContain('job-74');
 });
 
 test('fields outside the protocol state are only in the whole text, and make no step important', async () => {

@@ -1,0 +1,52 @@
+/** Specifications that users write. */
+import { expect, test } from 'vitest';
+import { checkHistory } from '../../../../src/analysis/check/check-history.js';
+import { defineSpecification } from '../../../../src/analysis/check/objects/own.js';
+import type { Specification } from '../../../../src/analysis/check/objects/specification.js';
+
+const stock = defineSpecification({
+  name: 'stock',
+  initial: 1,
+  operations: {
+    take: (left) => (left > 0 ? { state: left - 1 } : undefined),
+    read: (left) => ({ output: left }),
+  },
+});
+
+/** Each call is `f outcome result`, by a process of its own. */
+function checked(specification: Specification, ...calls: readonly string[]) {
+  const lines = calls.flatMap((call, process) => {
+    const [f, type, value = 'null'] = call.split(' ');
+    return [
+      { process, f, type: 'invoke', value: null },
+      { process, f, type, value: JSON.parse(value) },
+    ];
+  });
+  const result = checkHistory(lines.map((line) => JSON.stringify(line)).join('\n'), {
+    model: 'own.ts',
+    specification,
+  });
+  return result.kind === 'checked' ? result.result : result;
+}
+
+test.each([
+  ['pass', ['read ok 1', 'take ok', 'take fail', 'read ok 0']],
+  ['pass', ['take info', 'take info', 'read ok 0']],
+  ['pass', ['take info', 'read ok 1']],
+  ['fail', ['take ok', 'take ok']],
+  ['fail', ['take ok', 'read ok 1']],
+])('gives %s for %j', (verdict, calls) => {
+  expect(checked(stock, ...calls)).toMatchObject({ verdict });
+});
+
+test.each([
+  ['modifies its state', [] as unknown, (state: unknown) => ({ output: (state as number[]).push(1) })],
+  ['has a state that is not JSON', new Set(), (state: unknown) => ({ state })],
+])('one that %s gives no verdict', (_, initial, add) => {
+  const specification = defineSpecification({
+    name: 'wrong',
+    initial: [],
+    operations: { add: () => ({ state: initial }), more: add },
+  } as never);
+  expect(checked(specification, 'add ok', 'more ok 1')).toMatchObject({ verdict: 'inconclusive' });
+});
