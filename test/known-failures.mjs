@@ -25,13 +25,6 @@ export const KNOWN_FAILURES = [
   { id: 'backlog/a late peak', right: 'no PASS at exactly the capacity', today: 'pass' },
   { id: 'backlog/an early peak', right: 'no PASS at exactly the capacity', today: 'pass' },
 
-  // This mutant has 100,000 nodes. The mutants change when a scenario is added or removed.
-  {
-    id: 'bad-input/scenario-817',
-    right: 'a result or an error within 30 CPU seconds',
-    today: /: hang in foretell run /,
-  },
-
   {
     id: 'collapse/5',
     right: 'vulnerable, because heartbeats wait behind replication',
@@ -42,11 +35,6 @@ export const KNOWN_FAILURES = [
   { id: 'corpus/services/double-charge.yaml', right: 'FAIL', today: /a broker or a group of its consumers/ },
   { id: 'corpus/verdicts/rising-percentile.yaml', right: 'PASS', today: 'INCONCLUSIVE' },
   { id: 'corpus/verdicts/rising-percentile-fixed-runs.yaml', right: 'PASS', today: 'INCONCLUSIVE' },
-
-  // The failure lies beyond the ceiling of work, or needs a random event that no run meets.
-  { id: 'corpus/verdicts/hot-key-expires-at-high-load.yaml', right: 'FAIL', today: 'PASS' },
-  { id: 'corpus/verdicts/one-slow-request-in-two-million.yaml', right: 'FAIL', today: 'PASS' },
-  { id: 'corpus/verdicts/breaker-opens-by-chance.yaml', right: 'FAIL', today: 'PASS' },
 
   { id: 'gc/B6', right: 'rare long young pauses in a G1 heap that is almost full', today: 'longestMs' },
 

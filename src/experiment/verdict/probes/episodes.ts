@@ -7,13 +7,13 @@
 import type { Reason } from '../../../analysis/results/reason.js';
 import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { isIdle } from '../../../analysis/run-record.js';
-import { roundUp } from '../../../analysis/stats/round-up.js';
 import { greatest } from '../../../kernel/collect.js';
 import { listed } from '../../../kernel/text.js';
 import { SECOND } from '../../../kernel/time.js';
 import { continuing } from '../../run/earlier-runs.js';
+import { slowestWorkOf } from '../../run/milestones.js';
 import { seedsOf } from '../../run/simulate.js';
-import { EPISODES, SEEDS } from '../constants.js';
+import { EPISODES, GROWTH, SEEDS } from '../constants.js';
 import {
   checking,
   confirmedMiss,
@@ -28,7 +28,15 @@ import {
 } from '../trials.js';
 import { calmRuns, forcedRun, hasRecovered, isOfLongRun, seedsIn, staysDown } from './episodes/forcing.js';
 import { isWeighted, overLongRun, resultIn, strainOf, type Tested } from './episodes/long-run.js';
-import { episodesIn, isExpected, type Rated, rareIn, seenIn } from './episodes/rates.js';
+import {
+  episodesIn,
+  isExpected,
+  lengthOf,
+  type Rated,
+  rareIn,
+  seenIn,
+  unreachedReason,
+} from './episodes/rates.js';
 import { reportOf } from './episodes/report.js';
 import { type Findings, firmReasonsOf, missedIn, type Probe, withFacts } from './findings.js';
 
@@ -81,13 +89,18 @@ function* testEpisode(
   const { models, isScreening } = inquiry;
   const isOver = ({ evaluator: { runs } }: Trial) =>
     runs[0]!.faults.some(isIdle) || seenIn(runs[0]!, episode) >= EPISODES.whole;
+  // An episode may start slow work, of which the file states only the typical time.
+  const quietAfter = ({ scenario, evaluator: { runs } }: Trial) =>
+    (countsIn(runs[0]!, episode)?.longest ?? 0) + GROWTH * slowestWorkOf(scenario);
   const action = { kind: 'force', nodes: { kind: 'group', group }, episode: name } as const;
-  const pilot = yield* forcedRun(calm, { action, duration: undefined, lasts, isOver }, inquiry);
+  const pilot = yield* forcedRun(calm, { action, duration: undefined, lasts, isOver, quietAfter }, inquiry);
   const ending = (missed: Trial, tested: Tested, isLasting = false) =>
     missedIn(missed, found, { episodes: [reportOf(tested, { isDeciding: true, isLasting })] });
   const once = { episode, forced: pilot };
   const down =
-    isOver(pilot) && isExpected(episode) ? yield* staysDown(pilot, calm, lasts, inquiry) : undefined;
+    isOver(pilot) && isExpected(episode)
+      ? yield* staysDown(pilot, { quietAfter, length: lengthOf(calm) }, inquiry)
+      : undefined;
   const lasting = down && (yield* confirmedMiss(down, inquiry));
   if (lasting) return ending(lasting, once, isComplete(pilot));
   if (!isComplete(pilot) || isIdle(pilot.evaluator.runs[0]!.faults.at(-1)!))
@@ -167,7 +180,9 @@ function* weighed(
   if (failed.length > 0) return { ...own, end: { shown: worst!.forced, reasons: failed.map(asReason) } };
   const open = [
     ...kept.filter(({ verdict }) => verdict !== 'pass').map(asReason),
-    ...first.flatMap((each) => unreached(each, calm)),
+    ...first.flatMap(({ episode, isCutShort }) =>
+      isCutShort && isExpected(episode) ? unreachedReason(episode, calm.scenario) : [],
+    ),
   ];
   const isNew = (reason: Reason) =>
     reason.kind !== 'expectation' || kept.every(({ text }) => text !== reason.expectation.text);
@@ -184,11 +199,3 @@ const isOpen = (results: readonly ExpectationResult[], all: readonly Tested[]): 
   (results.every(({ verdict }) => verdict !== 'fail') && results.some(({ verdict }) => verdict !== 'pass'));
 
 const asReason = (expectation: ExpectationResult): Reason => ({ kind: 'expectation', expectation });
-
-function unreached({ episode, isCutShort }: Outcome, { scenario }: Trial): Reason[] {
-  if (!isCutShort || !isExpected(episode)) return [];
-  const { group, name, rate } = episode;
-  const every_s = 1 / rate.value / SECOND;
-  const durationNeeded_s = roundUp(Math.ceil(scenario.warmUp / SECOND + EPISODES.common * every_s));
-  return [{ kind: 'rare episode', group, name, every_s, durationNeeded_s }];
-}
