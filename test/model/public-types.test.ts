@@ -148,7 +148,11 @@ test('a measure is a parameter without a default', () => {
 
 test('messages and conditions are written once', () => {
   const voter = defineModel({
-    ...{ name: 'voter', about: '', source: '', leavesOut: '', params: {} },
+    name: 'voter',
+    about: '',
+    source: '',
+    leavesOut: '',
+    params: {},
     messages: messages<{ kind: 'vote'; term: number }>(),
     sometimes: ['a vote arrives'],
     init: () => ({ term: 0 }),

@@ -57,7 +57,7 @@ test('a syntax error is reported with the message from Node, without a stack tra
 
 test('a module must export one model', async () => {
   expect(await problemWith('two.mjs', MODEL + MODEL.replace('own', 'other'))).toEqual([
-    './two.mjs: exports 2 models; expected exactly one, made by defineModel({ … })',
+    './two.mjs: exports 2 models; expected exactly one, made by defineModel({ … }), or a specification',
   ]);
   expect(await problemWith('one.mjs', MODEL)).toEqual([]);
 });

@@ -96,7 +96,8 @@ describe.runIf(executablePath)('the viewer', () => {
     test('draws a message from the step that sends it to the step that receives it', async () => {
       const boxOf = async (text: string) =>
         (await rowsOf(page).filter({ hasText: text }).locator('i').boundingBox())!;
-      const [from, to] = [await boxOf('raise 7 on key a} from'), await boxOf('copy {key: a, value: 7} from')];
+      const from = await boxOf('raise 7 on key a} from');
+      const to = await boxOf('copy {key: a, value: 7} from');
       const row = page.locator('.row', { hasText: 'copy {key: a, value: 7} from' });
       const line = (await row.locator('line').boundingBox())!;
       expect(to.x - from.x).toBeGreaterThan(50);

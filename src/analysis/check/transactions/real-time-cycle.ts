@@ -40,7 +40,8 @@ function pathsFrom(part: Graph, first: number, length: number, budget: Budget): 
     const longer = new Map<number, readonly Link[]>();
     for (const [node, path] of paths)
       for (let e = part.first[node]!; e < part.first[node + 1]!; e++) {
-        const [next, kind] = [part.target[e]!, part.kind[e]!];
+        const next = part.target[e]!;
+        const kind = part.kind[e]!;
         budget.steps--;
         if ((kind & (WW | WR | RW)) === 0 || seen.has(next)) continue;
         seen.add(next);

@@ -71,6 +71,7 @@ function withJitter(choose: Choose, { network, nodes }: Scenario, models: Models
   );
   if (latency.kind !== 'constant' || (needsOrder && network.order !== 'fifo')) return network;
   const factor = spread(choose, STRETCH.min, STRETCH.max);
-  const [low, high] = [inGrains(latency.value / factor), inGrains(latency.value * factor)];
+  const low = inGrains(latency.value / factor);
+  const high = inGrains(latency.value * factor);
   return low < high ? { ...network, latency: { kind: 'uniform', low, high } } : network;
 }
