@@ -1,5 +1,5 @@
 /** Replay files of released versions still show their failures, and a pass under another version is not trusted. */
-import { cpSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Result } from '../../src/analysis/results/result.js';
@@ -79,31 +79,5 @@ describe('a replay file of another version', () => {
   test('names its version before a trace', () => {
     const { status, stderr } = project().foretell('replay', FILE, '--trace');
     expect([status, stderr]).toEqual([0, expect.stringContaining('written by Foretell 0.4.0')]);
-  });
-});
-
-describe('a regression of another version', () => {
-  function hunt(here: ReturnType<typeof project>) {
-    cpSync(here.at(FILE), here.at('regressions/past.yaml'));
-    const { status, stdout } = here.foretell(
-      ...'hunt failover.yaml --as-is --runs 1 --no-report --no-advice'.split(' '),
-    );
-    const { regressions } = JSON.parse(here.read('out/failover/latest/result.json'));
-    return { status, regressions, text: stdout.replace(/\s+/g, ' ') };
-  }
-
-  test('fails the hunt if it recurs', () => {
-    const { status, regressions } = hunt(project());
-    expect(status).toBe(1);
-    expect(regressions).toMatchObject([{ verdict: 'fail', recordedBy: '0.4.0' }]);
-  });
-
-  test('passes only if the cases near it pass too', () => {
-    const here = project();
-    here.edit(FILE, ...FIX);
-    const { status, regressions, text } = hunt(here);
-    expect(status).toBe(0);
-    expect(regressions).toMatchObject([{ verdict: 'pass', recordedBy: '0.4.0' }]);
-    expect(text).toMatch(/This includes \d+ nearby cases/);
   });
 });

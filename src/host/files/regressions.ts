@@ -24,7 +24,7 @@ const RELATIVE_PATH = /(?<=[\s"'[,])\.{1,2}\/[^\s"',:}\]]+/g;
  */
 export function openRegressions(file: string, hunted: Design, folder: string | undefined): ScenarioFile[] {
   if (folder !== undefined && !existsSync(folder))
-    throw new UsageError(`${folder}: there is no such folder of past failures`);
+    throw new UsageError(`corpus ${folder}: there is no such folder`);
   const here = dirname(file);
   const corpus =
     folder ??

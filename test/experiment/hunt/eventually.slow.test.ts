@@ -105,7 +105,7 @@ describe('a run', () => {
   test('lists steps for a condition that is false from the start', async () => {
     const text = file(
       'repeats',
-      'faults: [{ at: 0s, for: 1.5s, partition: isolate(app) }]',
+      'network: { links: [{ from: app, to: peers, loss: 100% }] }',
       'all-have-a-value',
     );
     const { texts } = await explainedRun({ scenario: casesIn(text).variants[0]!, models });

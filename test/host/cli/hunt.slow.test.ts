@@ -246,7 +246,7 @@ describe('usage errors', () => {
     [['--faults', '6..0'], '--faults takes a number or a range, such as 0..6, not "6..0"'],
     [['--for', '5'], '--for takes a duration, such as 5s, not "5"'],
     [['--runs', '0'], '--runs takes a whole number from 1'],
-    [['--corpus', 'nowhere'], '--corpus nowhere: there is no such folder'],
+    [['--corpus', 'nowhere'], 'corpus nowhere: there is no such folder'],
   ])('%j', (args, message) => {
     const { status, stderr } = hunt(sound, ...args);
     expect(status).toBe(64);
