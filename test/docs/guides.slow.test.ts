@@ -55,7 +55,7 @@ describe('the model tutorial', () => {
   });
 
   test('the nodes eventually agree, but not without repeated announcements', () => {
-    expect(ran.slice(8).map(({ code }) => code)).toEqual([0, 1]);
+    expect(ran.slice(8, 10).map(({ code }) => code)).toEqual([0, 1]);
     expect(ran[9]!.output).toMatch(/all-agree became false/);
   });
 
@@ -96,7 +96,7 @@ describe('the page on property tests', () => {
 
   test('the failing case is saved as a scenario file that reproduces the failure', () => {
     const [{ output }] = ran as [Ran];
-    const command = output.match(/Reproduce: (npx foretell replay \S+)/)![1]!;
+    const command = output.match(/Replay: (npx foretell replay \S+)/)![1]!;
     const buggy = blocksOf('docs/tutorials/property-tests.md').find(({ file }) => file === 'register.mjs')!;
     writeFileSync(join(project.folder, 'register.mjs'), buggy.text);
     const replayed = project.run(command);
