@@ -322,6 +322,7 @@ export class Run {
     const timeSeries = recorder.read(grid, faultEvents(faults));
     const pods = reached.pods.map((read) => read(timeSeries));
     const pauses = pods.flatMap((each) => each.pauses ?? []);
+    const deferred = recorder.deferred.read(timeSeries, period);
     const misfits = [
       ...parts.control.misfits(reached.horizon),
       ...reached.moving,
@@ -371,6 +372,7 @@ export class Run {
       ...(pauses.length > 0 && { pauses }),
       ...(implied.length > 0 && { implied }),
       ...(deployments.length > 0 && { deployments }),
+      ...(deferred.length > 0 && { deferred }),
       ...(misfits.length > 0 && { misfits }),
       ...(preparation?.initial && { prepared: preparation.facts }),
       ...parts.subjects.read(windowed, scenario, { stations, meters }),

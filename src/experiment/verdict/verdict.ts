@@ -24,6 +24,7 @@ import { distantLimits } from './probes/distant-limits.js';
 import { rareEpisodes } from './probes/episodes.js';
 import { type Findings, firmReasonsOf, withFacts } from './probes/findings.js';
 import { laterPeriods } from './probes/later-periods.js';
+import { leaderPlaces } from './probes/leader-places.js';
 import { movedFaults } from './probes/moved-faults.js';
 import { realDay } from './probes/real-day.js';
 import { guardReasons, isAwaited, isFailure, type Outcome, verdictOfReason } from './reasons.js';
@@ -66,6 +67,7 @@ const PROBES = [
   laterPeriods,
   distantLimits,
   distantJobs,
+  leaderPlaces,
   movedFaults,
   realDay,
   rareEpisodes,
@@ -188,8 +190,9 @@ function decisionOf(
 const asCutShort = (result: ExpectationResult): ExpectationResult =>
   result.verdict === 'pass' && result.metric ? { ...result, isCutShort: true } : result;
 
-/** Whether an expectation is missed after the measured period, at another time of the faults, in a longer day or by a rare episode. */
+/** Whether an expectation is missed after the measured period, with the leader in one place, at another time of the faults, in a longer day or by a rare episode. */
 export const isElsewhere = ({ followUp }: Decision): boolean =>
+  followUp.leader !== undefined ||
   followUp.moved !== undefined ||
   followUp.heldUntil_s !== undefined ||
   followUp.longerDay?.isMissed === true ||
@@ -204,7 +207,7 @@ export const hasSettled = (
   decision.shown.evaluator !== evaluator &&
   decision.shown.scenario.timing?.isContinued !== scenario.timing?.isContinued &&
   decision.followUp.continuedTo_s !== undefined &&
-  decision.followUp.moved === undefined;
+  (decision.followUp.leader ?? decision.followUp.moved) === undefined;
 
 /** Replaces the provisional verdict of a result. */
 export function decided(result: Result, decision: Decision | undefined): Result {
