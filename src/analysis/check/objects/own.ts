@@ -15,6 +15,8 @@ export interface SequentialObject<S> {
   readonly name: string;
   /** The first state of each key. States must be JSON. */
   readonly initial: S;
+  /** The operations that never change the state; by default `read`. Naming them makes the search much faster. */
+  readonly reads?: readonly string[];
   /** Each returns its effect, or `undefined` if it cannot succeed in this state. It must not modify the state. */
   // biome-ignore lint/suspicious/noExplicitAny: each operation declares the type of its own input
   readonly operations: Readonly<Record<string, (state: S, input: any) => Effect<S> | undefined>>;
@@ -32,7 +34,12 @@ export interface SequentialObject<S> {
  *       },
  *     });
  */
-export function defineSpecification<S>({ name, initial, operations }: SequentialObject<S>): Specification<S> {
+export function defineSpecification<S>({
+  name,
+  initial,
+  reads = ['read'],
+  operations,
+}: SequentialObject<S>): Specification<S> {
   return {
     name,
     functions: Object.keys(operations),
@@ -41,8 +48,11 @@ export function defineSpecification<S>({ name, initial, operations }: Sequential
       const effect = operations[f]!(state, input);
       if (effect === undefined) return ILLEGAL;
       if (outcome === 'ok' && effect.output !== undefined && !sameJson(effect.output, output)) return ILLEGAL;
-      return effect.state === undefined ? state : frozen(effect.state);
+      if (effect.state === undefined || effect.state === state) return state;
+      if (reads.includes(f)) throw new TypeError(`${f} changes the state, so it must not be among the reads`);
+      return frozen(effect.state);
     },
+    isRead: ({ f }) => reads.includes(f),
     key: (state) => jsonKey(state as Json),
     describeState: (state) => showJson(state as Json),
     describeCall({ f, input, output, outcome }) {
