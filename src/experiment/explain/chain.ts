@@ -4,7 +4,7 @@
  * The run is repeated with a journal. A report has each step in full, and a terminal the most important ones in one line
  * each. Nothing here depends on a particular protocol.
  */
-import { linearizableObject } from '../../analysis/check/linearizable-object.js';
+import { linearizableIn } from '../../analysis/check/linearizable-object.js';
 import type { Chain } from '../../analysis/results/chain.js';
 import { STEPS_MAX } from '../../analysis/results/chain-limits.js';
 import { type RunRecord, untilFinalReads } from '../../analysis/run-record.js';
@@ -26,6 +26,9 @@ import { loggedAction, loggedEntries } from './chain/program-entries.js';
 
 /** The maximum number of steps that are kept. Older steps are dropped. */
 const JOURNAL_MAX = 100_000;
+
+/** The states of the nodes are kept for a run with at most this many steps. */
+const STATES_MAX = 4000;
 
 const OF_ONE_MESSAGE: readonly string[] = ['hold-next', 'drop-next'];
 
@@ -92,6 +95,7 @@ function collecting(from: Instant, to: Instant) {
   const journal: Journal = {
     from,
     to,
+    keepsStates: () => steps.length < STATES_MAX && from === 0,
     add(step, world) {
       nodes = world.nodes;
       modelLog.add(step, world);
@@ -118,7 +122,7 @@ function actionsIfPassing(
   const expect = [...scenario.expect, ...scenario.observe].filter(
     (each) => each.text === expectation && isCorrectness(each),
   );
-  const { evaluations } = summarise({ ...scenario, expect, observe: [] }, record, linearizableObject);
+  const { evaluations } = summarise({ ...scenario, expect, observe: [] }, record, linearizableIn(models));
   // As in a hunt, a case with nothing to check is not a failure.
   if (evaluations.some(({ verdict, checked }) => verdict !== 'pass' && checked > 0)) return undefined;
   const { steps, lines, nodes } = contents();

@@ -22,6 +22,7 @@ import { controlsOf } from './controls.js';
 import { simplerDesign } from './design.js';
 import { explicit } from './explicit.js';
 import { type Cases, generateScenario } from './generate.js';
+import { smallerNearby } from './nearby-shrinking.js';
 import { printElsewhere } from './print-elsewhere.js';
 import { keyOf, noLargerThan, type ShrinkOptions, type Shrunk } from './shrink.js';
 import { inTwoStages } from './stages.js';
@@ -65,7 +66,13 @@ export function minimise(
       failedAt: failureIn(before)?.at,
       goOn,
     });
-    const last = simplerDesign(second, failing, models, signature, common);
+    const last = simplerDesign(
+      smallerNearby(second, models, signature, common),
+      failing,
+      models,
+      signature,
+      common,
+    );
     return noLargerThan(
       failing,
       random,
@@ -135,6 +142,9 @@ export function recordingOf(source: ScenarioFile, running: string): Recording {
   return { digest, otherVersion: version === running ? undefined : version };
 }
 
+export const digestLine = (digest: string, version: string): string =>
+  `digest ${digest} with foretell ${version}`;
+
 /** The text of the scenario file, with a comment about the failure. */
 export function minimalText(
   { scenario, minimal }: Minimised,
@@ -155,7 +165,7 @@ export function minimalText(
     ...wrapped(minimal.explanation),
     '',
     ...(minimal.context === '' ? [] : [...wrapped(minimal.context), '']),
-    `digest ${minimal.digest} with foretell ${version}`,
+    digestLine(minimal.digest, version),
     ...[...new Set(programs)].map((path) => `${modelPath(path)}: ${models.get(path)!.program!.build}`),
   ];
   const brief = withShortArguments(signature);
@@ -165,11 +175,11 @@ export function minimalText(
   return `${comment.join('\n')}\n${text}`;
 }
 
-export const sizeText = ({ faults, operations }: CaseSize): string =>
+const sizeText = ({ faults, operations }: CaseSize): string =>
   `${formatCount(faults, 'fault')} and ${formatCount(operations, 'operation')}`;
 
 /** States every change of the design. The list is empty if there is none. */
-export const designTexts = ({ settings, removed }: Pick<Minimal, 'settings' | 'removed'>): string[] => [
+const designTexts = ({ settings, removed }: Pick<Minimal, 'settings' | 'removed'>): string[] => [
   ...(removed ? [`Shrinking removed ${removed.join(', ')}.`] : []),
   ...(settings ? [`This scenario changes ${settings.join(', ')}.`] : []),
 ];

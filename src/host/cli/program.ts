@@ -310,7 +310,7 @@ program
   .argument('<history>', 'history file')
   .option(
     '--object <type>',
-    'data type of the history: register, cas-register, kv, set, queue, …; for transactions: list-append or rw-register',
+    'data type of the history: register, cas-register, kv, set, queue, …; for transactions: list-append or rw-register; or a file that exports your own specification',
   )
   .option(
     '--expect <expectation>',
@@ -369,7 +369,10 @@ program
       TIME_UNITS,
     ),
   )
-  .option('--json', 'print the result as one JSON object')
+  .optionsGroup('Output:')
+  .option('--json', 'print the result as one JSON object, and write no report')
+  .option('--out <folder>', 'folder for the report of a failure', 'out')
+  .option('--no-report', 'skip the report')
   .action(lazily(async () => (await import('./commands/check.js')).check));
 
 program

@@ -38,23 +38,25 @@ export class ScenarioError extends UsageError {
 
 /** Opens a scenario file. Throws {@link UsageError} if it cannot be read. */
 export const openScenario = (file: string): ScenarioFile =>
-  open(file, (...input) => {
+  open(file, readScenarioText(file), (...input) => {
     const parsed = parseVariant(...input);
     return parsed.ok && parsed.missing.length > 0 ? { ok: false, problems: parsed.missing } : parsed;
   });
 
 /** Like {@link openScenario}, with the defaults of hunts and property tests. */
-export const openForHunt = (file: string): ScenarioFile =>
-  open(file, (...input) => {
+export const openForHunt = (file: string, text = readScenarioText(file)): ScenarioFile =>
+  open(file, text, (...input) => {
     const parsed = parseScenario(...input);
     return parsed.ok ? { ...parsed, scenario: withHuntDefaults(parsed.scenario) } : parsed;
   });
 
 /** Like {@link openScenario}, for a test, which may either run or hunt. All settings count as stated. */
-export const openForTest = (file: string): ScenarioFile => open(file, parseScenario);
+export const openForTest = (file: string, text = readScenarioText(file)): ScenarioFile =>
+  open(file, text, parseScenario);
 
-function open(file: string, read: typeof parseScenario): ScenarioFile {
-  const text = readText(file, LARGEST_FILE);
+export const readScenarioText = (file: string): string => readText(file, LARGEST_FILE);
+
+function open(file: string, text: string, read: typeof parseScenario): ScenarioFile {
   const data = new Map<string, string | undefined>();
   const own = new Map<string, string>();
   const known = new Map<string, Pick<LoadedModels, 'models' | 'families'>>();
@@ -158,7 +160,7 @@ function modelFilesIn(file: string, text: string) {
     const replaced = settings.findLast(({ path }) => path === 'plugins');
     const plugins = replaced === undefined ? written : pluginsOf(file, `plugins: ${replaced.value}`);
     const named = (keys: string) => modulesIn(pathsUnder(keys, texts.join('\n')), dirname(file));
-    return { own: named('model'), plugins, programs: named('code|driver') };
+    return { own: named('model|object'), plugins, programs: named('code|driver') };
   };
 }
 

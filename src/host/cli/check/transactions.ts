@@ -11,7 +11,7 @@ import type { HistoryText } from '../../../analysis/history/event-fields.js';
 import type { Transaction } from '../../../analysis/history/transaction.js';
 import { known } from '../option-values.js';
 import type { InitialState } from './operations.js';
-import { accepted, type CheckOutput, resultText, wrapped } from './output.js';
+import { accepted, type CheckOutput, type Counterexample, resultText, wrapped } from './output.js';
 
 export interface TransactionFlags {
   readonly levels?: readonly string[];
@@ -57,6 +57,7 @@ export function checkTransactionsOf(
   const summary = { transactions: transactions.length, committed: checkedCount, dependencies, components };
   return {
     verdict,
+    failure: result.witness && counterexampleOf(result.witness, transactions),
     json: {
       history: file,
       model,
@@ -78,6 +79,7 @@ export function checkTransactionsOf(
           ? []
           : wrapped(`Violated isolation levels: ${ruledOut.join(', ')}, and all stronger levels`)),
         ...(found.length === 0 ? [] : ['']),
+        ...(result.witness ? exampleText(result.witness, transactions) : []),
         ...Object.keys(counts).flatMap((type) => examplesText(type, result, transactions)),
       ],
       counts: [
@@ -91,6 +93,19 @@ export function checkTransactionsOf(
   };
 }
 
+function counterexampleOf(
+  { type, explanation, transactions: ids, readers = [] }: Anomaly,
+  all: readonly Transaction[],
+): Counterexample {
+  const window = [...ids, ...readers].map((id, at) => ({
+    ...all[id]!,
+    f: `T${at + 1}`,
+    input: null,
+    output: all[id]!.steps,
+  }));
+  return { explanation: `${type}: ${explanation}`, window: window.sort((a, b) => a.start - b.start) };
+}
+
 /** Parses a comma-separated list. Names may start with a colon, as in Elle. */
 const namesIn = <T extends string>(text: string | undefined, what: string, names: readonly T[]) =>
   text
@@ -100,22 +115,24 @@ const namesIn = <T extends string>(text: string | undefined, what: string, names
 
 function examplesText(
   type: string,
-  { anomalies, counts }: TransactionResult,
+  { anomalies, counts, witness }: TransactionResult,
   transactions: readonly Transaction[],
 ): readonly string[] {
   const shown = anomalies.filter((anomaly) => anomaly.type === type).slice(0, EXAMPLES_SHOWN);
   const more = (counts[type] ?? 0) - shown.length;
   return [
-    ...shown.flatMap((anomaly) => exampleText(anomaly, transactions)),
+    ...shown.flatMap((anomaly) =>
+      anomaly.transactions === witness?.transactions ? [] : exampleText(anomaly, transactions),
+    ),
     ...(more > 0 ? [`  … and ${more} more of ${type}`, ''] : []),
   ];
 }
 
 function exampleText(
-  { type, explanation, cycle, transactions: ids }: Anomaly,
+  { type, explanation, cycle, transactions: ids, readers = [] }: Anomaly,
   all: readonly Transaction[],
 ): readonly string[] {
-  const involved = ids.slice(0, 8).map((id, at) => {
+  const involved = [...ids, ...readers].map((id, at) => {
     const { process, index, outcome, steps } = all[id]!;
     const text = JSON.stringify(steps);
     const cut = text.length > STEPS_SHOWN ? `${text.slice(0, STEPS_SHOWN)}…` : text;
