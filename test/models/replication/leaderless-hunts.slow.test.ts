@@ -29,9 +29,7 @@ type Settings = Readonly<Record<string, string>>;
 const holds = (file: string, set: Settings, expectations: readonly string[]) =>
   assertHolds(loadScenario(file, { set }), { expectations, runs: CLEAN_RUNS }).operations;
 const fails = (file: string, set: Settings, expectations: readonly string[]) =>
-  expect(() =>
-    assertHolds(loadScenario(file, { set }), { expectations, runs: RUNS, shrinkTries: 0, out: 'out/tests' }),
-  );
+  expect(() => assertHolds(loadScenario(file, { set }), { expectations, shrinkTries: 0, out: 'out/tests' }));
 
 describe('guarantees that hold under any faults', () => {
   // Attiya, Bar-Noy and Dolev 1995.
