@@ -178,7 +178,7 @@ export interface Assumptions {
   readonly clockDriftMax?: number;
   /**
    * How many members may fail permanently while the rest still make progress and agree. The default is a minority. Hunts
-   * check `eventually` while members stay down only if this is stated.
+   * check the expectations `eventually` and `progress` while members stay down only if this is stated.
    */
   readonly goneMax?: number | 'minority';
   /**

@@ -8,7 +8,15 @@ import type { HistoryEvent, Json } from './history.js';
 import { type HistoryProblem, PROBLEMS_MAX } from './problem.js';
 import { readProcesses } from './processes.js';
 import { inRealTime } from './real-time.js';
-import { type RawTime, readTimes, TIME_UNITS, type TimeUnit, timeIn, warnOfNanoseconds } from './times.js';
+import {
+  isDate,
+  type RawTime,
+  readTimes,
+  TIME_UNITS,
+  type TimeUnit,
+  timeIn,
+  warnOfNanoseconds,
+} from './times.js';
 
 export type Fields = { readonly [key: string]: Json };
 
@@ -41,6 +49,9 @@ const KNOWN: ReadonlySet<string> = new Set([
   'error',
   ...TIME_UNITS.map((unit) => `time_${unit}`),
 ]);
+
+/** What loggers call the time of an event. */
+const TIMESTAMPS: readonly string[] = ['timestamp', '@timestamp', 'ts'];
 
 /** The operations of a lock have no value. */
 const VALUELESS: ReadonlySet<Json | undefined> = new Set(['acquire', 'release']);
@@ -106,6 +117,9 @@ interface ReadEvents {
 function toEvents(drafts: readonly Draft[], addProblem: (problem: HistoryProblem) => void): ReadEvents {
   const processes = readProcesses(drafts.map(({ fields }) => fields));
   const noF = drafts.every(({ fields }) => (fields.f ?? null) === null);
+  const stamp = TIMESTAMPS.find((name) =>
+    drafts.every(({ fields }) => timeIn(fields) === 'none' && isDate(fields[name])),
+  );
   const events: HistoryEvent[] = [];
   const times: (RawTime | undefined)[] = [];
   for (const [position, { fields, line }] of drafts.entries()) {
@@ -120,7 +134,7 @@ function toEvents(drafts: readonly Draft[], addProblem: (problem: HistoryProblem
     const type = TYPES.find((known) => known === fields.type);
     const process = processes.of(fields);
     const f = noF ? 'txn' : fields.f;
-    const time = timeIn(fields);
+    const time = timeIn(stamp === undefined ? fields : { time: fields[stamp]! });
     if (type === undefined) wrong('type', 'invoke, ok, fail or info', '');
     if (process === undefined)
       wrong(

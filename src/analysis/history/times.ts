@@ -61,6 +61,12 @@ const EPOCH = { from: 1.2e9, to: 2.1e9 };
 const TEST_SECONDS: { readonly [unit in TimeUnit]: number } = { s: 1e5, ms: 3e6, us: 3e7, ns: 3e7 };
 
 const isEpoch = (seconds: number): boolean => seconds >= EPOCH.from && seconds < EPOCH.to;
+/** Whether the value is a date or a Unix time, unlike a logical timestamp. */
+export function isDate(value: Json | undefined): boolean {
+  const time = timeIn({ time: value ?? null });
+  return typeof time === 'object' && epochUnitOf(time.value) !== undefined;
+}
+
 const epochUnitOf = (value: number): TimeUnit | undefined =>
   TIME_UNITS.find((unit) => isEpoch(value / PER_SECOND[unit]));
 

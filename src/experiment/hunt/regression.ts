@@ -15,7 +15,7 @@ import { samplingOf } from '../verdict/until-ci.js';
 import { type Decision, decide } from '../verdict/verdict.js';
 import { runCase } from './case.js';
 import { nearbyCasesOf } from './default-seeds.js';
-import { nearbyCase } from './generate/nearby.js';
+import { aimedAtAnyMessage, nearbyCase } from './generate/nearby.js';
 import { digestLine, recordingOf } from './minimal.js';
 import { printElsewhere } from './print-elsewhere.js';
 
@@ -45,11 +45,12 @@ export function testRegression(
   const { file } = source;
   const { digest, otherVersion: recordedBy } = recordingOf(source, version);
   const result = { file, verdict, reasons, ...(recordedBy && { recordedBy }) };
-  // After a fix, the message that a recorded fault aims at may not be sent at all.
+  // After an edit, the message that a recorded fault aims at may have another name, or not be sent at all.
   if (digest === undefined || reasons.some(({ kind }) => kind !== 'idle fault')) return { result };
   const count = nearbyCasesOf(scenario, models);
+  const bases = reasons.length === 0 ? [scenario] : [scenario, aimedAtAnyMessage(scenario)];
   for (let nearby = 1; nearby <= count; nearby++) {
-    const drawn = nearbyCase(scenario, models, String(nearby));
+    const drawn = nearbyCase(bases[nearby % bases.length]!, models, String(nearby));
     const outcome = runCase(drawn, models, options);
     const [failure] = outcome.failures;
     if (failure === undefined) continue;

@@ -221,6 +221,14 @@ describe('a fault phase followed by a fault-free phase', () => {
     }
   });
 
+  test('a minority stays down if the file expects progress, and the model claims it', () => {
+    const claiming = modelThat('test/claiming', { never: [], goneMax: 'minority' });
+    const known = new Map<string, AnyModel>([...models, [claiming.name, claiming]]);
+    const progress = { kind: 'progress', text: 'progress(app) within 1s', client: 'app', within: S } as const;
+    const all = generated(casesOf(file(claiming, { expect: [progress] }), MANY), 100, known);
+    expect(all.flatMap((each) => lingering(each, known).faults)).not.toEqual([]);
+  });
+
   test('no required node stays down if the file expects recovery', () => {
     const indispensable = modelThat('test/indispensable', { never: [], goneMax: 0 });
     const known = new Map<string, AnyModel>([...models, [indispensable.name, indispensable]]);

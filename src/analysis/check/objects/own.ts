@@ -7,8 +7,8 @@ import { jsonKey, sameJson, showJson } from './value.js';
 export interface Effect<S> {
   /** The next state. By default, the state stays as it is. */
   readonly state?: S;
-  /** The result that the client must receive. By default, any result is allowed. */
-  readonly output?: Json;
+  /** The result that the client must receive; `undefined` stands for `null`. Without this field, any result is allowed. A read needs it. */
+  readonly output?: Json | undefined;
 }
 
 export interface SequentialObject<S> {
@@ -40,14 +40,19 @@ export function defineSpecification<S>({
   reads = ['read'],
   operations,
 }: SequentialObject<S>): Specification<S> {
+  const first = frozen(initial);
   return {
     name,
     functions: Object.keys(operations),
-    initial: (option) => frozen(option === undefined ? initial : (option as S)),
+    initial: (option) => (option === undefined ? first : frozen(option as S)),
     step(state, { f, input, output, outcome }) {
       const effect = operations[f]!(state, input);
       if (effect === undefined) return ILLEGAL;
-      if (outcome === 'ok' && effect.output !== undefined && !sameJson(effect.output, output)) return ILLEGAL;
+      if (!isEffect(effect) || (reads.includes(f) && !('output' in effect)))
+        throw new TypeError(
+          `${f} must return ${reads.includes(f) ? '{ output }' : '{ state, output }'} or undefined`,
+        );
+      if (outcome === 'ok' && 'output' in effect && !sameJson(effect.output ?? null, output)) return ILLEGAL;
       if (effect.state === undefined || effect.state === state) return state;
       if (reads.includes(f)) throw new TypeError(`${f} changes the state, so it must not be among the reads`);
       return frozen(effect.state);
@@ -62,6 +67,10 @@ export function defineSpecification<S>({
     },
   };
 }
+
+/** A bare result, a promise or a misspelt field would allow any result. */
+const isEffect = (value: unknown): boolean =>
+  value?.constructor === Object && Object.keys(value).every((key) => key === 'state' || key === 'output');
 
 /** The search returns to earlier states, so an operation that modified one would falsify the verdict. It throws instead. */
 function frozen<S>(state: S): S {

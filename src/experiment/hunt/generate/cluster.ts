@@ -85,7 +85,7 @@ export function clusterOf(
       lease === undefined ? [] : { group: nodes[i]!.name, length: lease },
     ),
     programTimeouts: programTimeoutsOf(scenario, probeResults ?? [], duration * OUTLASTED),
-    healedAt: healingAt(scenario, calmOf(scenario, hunting)),
+    healedAt: healingAt(scenario, calmOf(scenario, hunting, assumed)),
     settlesFrom: settlingFrom(scenario),
     groups,
     clients: clients.length,
@@ -224,10 +224,17 @@ const CALM = 1.25;
 const RECOVERED = 0.25;
 
 /** Returns how long the expectations need the end of the run to be free of faults. */
-function calmOf({ duration, expect }: Scenario, { progress }: Hunting): Duration | undefined {
+function calmOf(
+  { duration, expect }: Scenario,
+  { progress }: Hunting,
+  assumed: readonly Assumptions[],
+): Duration | undefined {
   const all = expect.flatMap((each) =>
     each.kind === 'recovers' ? [each.within + RECOVERED * duration] : [],
   );
+  // Members fail for good only in a run with such an end.
+  if (assumed.some(({ goneMax }) => goneMax))
+    all.push(...expect.flatMap((each) => (each.kind === 'progress' ? CALM * each.within : [])));
   for (const expectation of expect) {
     const [keyword, spec] = keywordAndDataOf(expectation) ?? [];
     const calm = keyword?.calmAtEnd?.(spec, duration);

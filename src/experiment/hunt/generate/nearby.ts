@@ -9,6 +9,7 @@ import { type Choose, chance, chooseBy, spread } from '../../../kernel/choose.js
 import { createStreams } from '../../../kernel/random.js';
 import { type Instant, MILLISECOND } from '../../../kernel/time.js';
 import type { Network, Scenario } from '../../../scenario/scenario.js';
+import type { FaultAction } from '../../../sim/faults/index.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import { scheduled } from '../../../sim/workload/schedule.js';
 import type { Models } from '../../run/simulate.js';
@@ -41,6 +42,15 @@ export function nearbyCase(scenario: Scenario, models: Models, seed: string): Sc
   const network = chance(choose, 0.5) ? withJitter(choose, scenario, models) : scenario.network;
   return { ...scenario, seed, duration, clients, faults, network };
 }
+
+/** The same case, whose faults hit messages of any kind. */
+export const aimedAtAnyMessage = (scenario: Scenario): Scenario => ({
+  ...scenario,
+  faults: scenario.faults.map((fault) => {
+    const { message, ...action } = fault.action as FaultAction & { readonly message?: string };
+    return message === undefined ? fault : withText({ ...fault, action });
+  }),
+});
 
 const inGrains = (time: number): number => GRAIN * Math.round(time / GRAIN);
 

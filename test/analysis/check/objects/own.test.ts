@@ -41,6 +41,9 @@ test.each([
 
 test.each([
   ['modifies its state', [] as unknown, (state: unknown) => ({ output: (state as number[]).push(1) })],
+  ['misspells the output', 0, (state: unknown) => ({ result: state })],
+  ['returns the bare output', 0, (state: unknown) => state],
+  ['is async', 0, async (state: unknown) => ({ output: state })],
   ['has a state that is not JSON', new Set(), (state: unknown) => ({ state })],
 ])('one that %s gives no verdict', (_, initial, add) => {
   const specification = defineSpecification({
@@ -49,4 +52,21 @@ test.each([
     operations: { add: () => ({ state: initial }), more: add },
   } as never);
   expect(checked(specification, 'add ok', 'more ok 1')).toMatchObject({ verdict: 'inconclusive' });
+});
+
+test.each([
+  ['pass', 'null'],
+  ['fail', '1'],
+])('an output of undefined stands for null: %s for %s', (verdict, result) => {
+  const stack = defineSpecification({
+    name: 'stack',
+    initial: [1],
+    operations: { pop: (items) => ({ state: items.slice(0, -1), output: items.at(-1) }) },
+  });
+  expect(checked(stack, 'pop ok 1', `pop ok ${result}`)).toMatchObject({ verdict });
+});
+
+test('a read must state its output', () => {
+  const blind = defineSpecification({ name: 'blind', initial: 0, operations: { read: () => ({}) } });
+  expect(checked(blind, 'read ok 1')).toMatchObject({ verdict: 'inconclusive' });
 });
