@@ -153,6 +153,13 @@ test.each(['zones-and-regions', 'rollouts', 'alerts', 'estimate'])(
   },
 );
 
+test('the design in the guide to rare events fails by its breaker', () => {
+  const project = projectWithoutCode();
+  const [{ output }] = runAll('docs/how-to/rare-events.md', project) as [Ran];
+  project.remove();
+  expect(output).toMatch(/^FAIL.*open breaker to ads/s);
+});
+
 test('the guide to cost prints what it shows', () => {
   const project = projectWithoutCode();
   const ran = runAll('docs/how-to/cost.md', project);
