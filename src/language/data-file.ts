@@ -11,6 +11,7 @@ import { didYouMean, oneOf } from './suggest.js';
 import { TableError } from './table/error.js';
 import { Lines } from './table/lines.js';
 import { type DecimalMark, numberOf } from './table/numbers.js';
+import { singleValueCheck } from './table/row-meaning.js';
 import {
   checkWidth,
   type Fields,
@@ -41,6 +42,12 @@ const parsed = new WeakMap<
   Map<string, { readonly text: string; readonly values: readonly number[] }>
 >();
 
+/** How to read the column with the values. A hint suggests the first column with a `usual` title. */
+interface ColumnReader {
+  readonly usual: RegExp;
+  readonly readField: FieldReader;
+}
+
 type Source = Expression & { readonly text: string };
 
 /** Parses `name(FILE, unit=ms, column=latency)` or `name([1ms, 2ms])`. */
@@ -48,7 +55,10 @@ export function valuesOf(
   call: Call,
   kind: ReadKind,
   readFile: ReadFile,
-  readField: FieldReader = (field, notation) => quantityIn(field, kind, notation),
+  reader: ColumnReader = {
+    usual: kind === 'duration' ? /latency|duration|elapsed|response.?time/ : /size|bytes/,
+    readField: (field, notation) => quantityIn(field, kind, notation),
+  },
 ): Read<readonly number[]> {
   const example = `${call.name}("values.txt", unit=ms) or ${call.name}([1ms, 2ms])`;
   const bound = bind(call, ['file', 'unit', 'column'], 1, example);
@@ -70,7 +80,7 @@ export function valuesOf(
   const known = parsed.get(readFile)!;
   const key = `${kind} ${show(call)}`;
   if (known.get(key)?.text === text) return ok(known.get(key)!.values);
-  const read = tableValues(text, source, bound.value, readField);
+  const read = tableValues(text, source, bound.value, reader);
   if (read.ok) known.set(key, { text, values: read.value });
   return read;
 }
@@ -79,7 +89,7 @@ function tableValues(
   text: string,
   source: Source,
   given: Bound,
-  readField: FieldReader,
+  { usual, readField }: ColumnReader,
 ): Read<readonly number[]> {
   // Counting the lines is much quicker than reading them.
   if (
@@ -91,8 +101,11 @@ function tableValues(
     return tooMany(source);
   const head = linesIn(text).take(HEAD_LINES).toArray();
   const named = layoutOf(head, (titles) => titledIn(titles, given.get('column')) >= 0);
-  const layout = named.titles === undefined ? layoutOf(head, isHeader) : named;
-  return andThen(columnOf(layout, given.get('column'), source), (column) => {
+  const layout =
+    named.titles === undefined
+      ? layoutOf(head, (titles) => isHeader(titles) || isOfPandas(titles, head))
+      : named;
+  return andThen(columnOf(layout, given.get('column'), source, usual), (column) => {
     const title = layout.titles?.[column] ?? '';
     const stated = given.get('unit');
     const titled = unitIn(title).unit;
@@ -100,7 +113,11 @@ function tableValues(
     if (stated !== undefined && titled !== undefined && titled !== unitIn(`_${unit}`).unit)
       return fail(stated, `the unit ${titled}`, show(stated), `the title ${title} states it`);
     const notation = { unit, mark: layout.mark };
-    return valuesIn(text, layout, source, (fields) => readField(fields[column] ?? '', notation));
+    const check = singleValueCheck(layout, column);
+    return valuesIn(text, layout, source, (fields) => {
+      check(fields);
+      return readField(fields[column] ?? '', notation);
+    });
   });
 }
 
@@ -122,6 +139,10 @@ const isHeader = (titles: Fields): boolean =>
   titles.some((title) => /^\p{L}/u.test(title)) &&
   !titles.some((title) => /^([-+.]?\d|(n\/?a|nan|null|inf(inity)?)$)/.test(title));
 
+/** pandas numbers the columns that have no name, and gives no title to the index that begins each row. */
+const isOfPandas = (titles: Fields, [, row = '']: readonly string[]): boolean =>
+  titles.length > 1 && titles.every((title, i) => title === (i === 0 ? '' : `${i - 1}`)) && /^"?\w/.test(row);
+
 /** The lines of a text, without an array of them all. */
 function* linesIn(text: string): Generator<string> {
   const lines = new Lines();
@@ -134,11 +155,15 @@ function columnOf(
   { titles = [], first }: Layout,
   given: Expression | undefined,
   source: Source,
+  usual: RegExp,
 ): Read<number> {
-  const names = first.flatMap((field, i) => (field === '' ? [] : [titles[i] ?? String(i + 1)]));
+  const names = first.flatMap((field, i) =>
+    field === '' ? [] : [/\D/.test(titles[i] ?? '') ? titles[i]! : String(i + 1)],
+  );
   if (given === undefined) {
     if (names.length <= 1) return ok(Math.max(0, first.findIndex(Boolean)));
-    const hint = `choose ${oneOf(names)}, as in column=${names[0]!.includes(' ') ? `"${names[0]}"` : names[0]}${titles.length === 0 ? ', or write decimals with a point' : ''}`;
+    const likely = names.find((name) => usual.test(name)) ?? (/\D/.test(names[0]!) ? 'NAME' : 'NUMBER');
+    const hint = `choose ${oneOf(names)}, as in column=${likely.includes(' ') ? `"${likely}"` : likely}${titles.length === 0 ? ', or write decimals with a point' : ''}`;
     return fail(
       source,
       'a file with one column, or the argument column',

@@ -62,6 +62,8 @@ test('start times show whether arrivals were even or random', async () => {
 
 test.each([
   [{ dropped_iterations: { count: 49 } }, 'dropped 49 of 1,400'],
+  [{ checks: { passes: 80, fails: 20 } }, '20 of 100 checks failed'],
+  [{ http_req_blocked: { avg: 400 } }, 'http_req_blocked'],
   [{ vus: { value: 41, max: 50 } }, 'gracefulStop'],
   [{ vus: { value: 1, max: 1 } }, 'closed loop'],
   [{ http_req_duration: { med: 30, max: 1000.6 } }, 'looks like a timeout'],
@@ -69,6 +71,39 @@ test.each([
 ])('k6 with %j gives a warning that a clean run does not', (metrics, warning) => {
   expect(summaryWith(metrics).warnings.join()).toContain(warning);
   expect(summaryWith({}).warnings.join()).not.toContain(warning);
+});
+
+test('the points of k6 show failed checks and the wait for connections', () => {
+  const points = [0, 1, 2, 3, 4].flatMap((i) =>
+    Object.entries({ http_req_duration: 20, http_req_blocked: 400, checks: Math.sign(i) }).map(
+      ([metric, value]) =>
+        JSON.stringify({ type: 'Point', metric, data: { time: `2026-01-01T00:00:0${i}Z`, value } }),
+    ),
+  );
+  expect(read(points.join('\n')).warnings.join()).toMatch(/1 of 5 checks failed.*waited 400 ms/);
+});
+
+test('JMeter threads of one name are several users only if their requests overlap', () => {
+  const closedOf = (rows: (i: number) => number[][]) => {
+    const lines = Array.from({ length: 200 }, (_, i) =>
+      rows(i).map(([at, ms]) => `${1.8e12 + at!},${ms},a,t,1`),
+    );
+    return read(['timeStamp,elapsed,label,threadName,allThreads', ...lines.flat()].join('\n'))
+      .measurements[0]!.closed!;
+  };
+  const two = closedOf((i) => [
+    [200 * i, 100],
+    [200 * i + 30, 100],
+  ]);
+  expect(two.clients).toBe(2);
+  expect(two.think / 1e6).toBeCloseTo(100, 0);
+  // These times are the ends of the requests.
+  expect(
+    closedOf((i) => [
+      [200 * i + 150, 150],
+      [200 * i + 200, 10],
+    ]).clients,
+  ).toBe(1);
 });
 
 const RAMP = {

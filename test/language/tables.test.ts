@@ -71,6 +71,9 @@ test.each([
   ['trailing separators', '"12.5",\n,\n1200,\n', ', unit=ms'],
   ['a column and a total', 'path;Latency ms\n/a;12,5\n/b;1 200\nTotal;1212,5\n', ', column=latency'],
   ['a title', 'Load test\n\npath,latency_ms\n/a,12.5\n/b,1200\n', ', column=latency'],
+  ['the header of pandas', ',0\n0,12.5\n1,1200\n', ', unit=ms'],
+  ['a stated separator', 'sep=;\nid;latency_ms\n1;12,5\n2;1200\n', ', column=latency'],
+  ['one metric and counts of 1', 'metric,count,ms\na,1,12.5\na,1,1200\n', ', ms, ms'],
   ['a column by number', '/a\t12.5\n/b\t1200\n', ', ms, 2'],
 ])('samples with %s', (_, text, args) => {
   expect(samples(text, args)).toEqual([12.5, 1200]);
@@ -82,6 +85,10 @@ test.each([
   ['12\n#DIV/0!\n', ', unit=ms', 'line 2 of f'],
   ['12\n', '', 'add an argument such as unit=ms'],
   ['a,b\n1,2\n', ', unit=ms', '2 columns in f: choose a or b'],
+  ['id,latency_ms\n1,2\n', '', 'as in column=latency_ms'],
+  ['latency_ms,count\n5,1\n10,2\n', ', column=latency', 'line 3 of f: count is 2'],
+  ['percentile,latency_ms\np50,1\n', ', column=latency', 'percentile is p50'],
+  ['metric_name,metric_value\na,1\nb,2\n', ', ms, metric_value', 'mixes a and b'],
   ['12,5\n13,5\n', ', unit=ms', 'write decimals with a point'],
   ['a;b\nx;1.200\n', ', ms, b', '1.200 can mean 1.2 or 1200'],
   ['a,b\nx,12,5\n', ', ms, b', 'expected 2 fields, found 3'],
@@ -111,6 +118,14 @@ test.each([
   ['01/02/2026 12:00', 'begins with the year'],
 ])('the arrivals %j are refused', (text, message) => {
   expect(arrivals(text, '')).toContain(message);
+});
+
+test('a first sample of 0 after an empty column is no header', () => {
+  expect(samples(',0\n,5\n', ', unit=ms')).toEqual([0, 5]);
+});
+
+test('counts per second are no arrivals', () => {
+  expect(arrivals('time,requests\n1767225600,100\n', ', column=time')).toContain('requests is 100');
 });
 
 test('empirical keeps the mean of its samples, except in a replay file of 0.5', () => {

@@ -176,6 +176,13 @@ test('an upper bound of 1 on a share needs a percent sign', () => {
   expect(parsed(shop('', undefined, bounds)).ok).toBe(true);
 });
 
+test('a quantile in place of a percentile is refused as an upper bound', () => {
+  expect(outcomeOf(shop('', undefined, 'p0.95(users) < 50 ms'))).toEqual([
+    expect.stringContaining('write p95 '),
+  ]);
+  expect(parsed(shop('', undefined, 'p0.1(users) > 1ms, p1(users) < 50ms')).ok).toBe(true);
+});
+
 test('a merge key yields to own keys, and a later mapping to an earlier one', () => {
   const text = `
 nodes:

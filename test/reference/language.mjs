@@ -114,10 +114,17 @@ const quantities = () => [
   table(
     ['part', 'what is read'],
     [
-      ['fields', 'They are separated by commas, semicolons, tabs or vertical bars, and may be in quotes.'],
+      [
+        'fields',
+        'They are separated by commas, semicolons, tabs or vertical bars, and may be in quotes. A first line such as `sep=;` states the separator.',
+      ],
       [
         'header',
         'Case, spaces and underscores do not matter. A title such as `latency_ms` or `latency (ms)` states the unit of its column.',
+      ],
+      [
+        'rows',
+        'For `empirical` and `trace`, each row is one value. A column such as `count`, `requests` or `percentile` with a number other than 1 is an error, and so is a column `metric` with several names.',
       ],
       [
         'skipped',

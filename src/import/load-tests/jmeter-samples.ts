@@ -100,7 +100,12 @@ export class Samples {
     // Without the names of the threads, the think time follows from Little's law.
     const unnamed = { peak, mean: peak, think: Math.max(0, (1000 * MILLISECOND * peak) / rate! - mean) };
     const hasNames = [...this.threads.keys()].some(Boolean);
-    const users = hasNames ? usersOf(threads, peak) : peak > 0 ? unnamed : undefined;
+    const copies = hasNames && rate !== undefined ? copiesOf(threads) : 1;
+    if (copies > 1)
+      found.warnings.push(
+        `${file}: up to ${copies} requests of one thread name overlap, so the file is read as the results of ${copies} load generators. To tell them apart, save the hostname.`,
+      );
+    const users = hasNames ? usersOf(threads, peak, copies) : peak > 0 ? unnamed : undefined;
     found.measurements.push(withUsers(measurement, rate === undefined ? undefined : users, found));
   }
 
@@ -192,28 +197,47 @@ function measurementOf(requests: readonly Sample[], source: string): Measurement
   };
 }
 
-/**
- * Returns `undefined` if the threads form no closed loop: if they send only one request each, if most of them replace
- * threads that have ended, or if the requests of one thread overlap.
- */
-function usersOf(threads: readonly Thread[], allThreads: number): Users | undefined {
-  const requests = threads.flat();
-  const periods = threads.map(periodOf);
+/** The greatest number of periods that overlap. */
+function overlapOf(periods: readonly { readonly from: number; readonly to: number }[]): number {
   const ends = Float64Array.from(periods, ({ to }) => to).sort();
-  // In a distributed test, allThreads counts the threads of one server only.
-  let peak = Math.min(allThreads, threads.length);
+  const starts = Float64Array.from(periods, ({ from }) => from).sort();
+  let peak = 0;
   let ended = 0;
-  for (const [i, start] of Float64Array.from(periods, ({ from }) => from)
-    .sort()
-    .entries()) {
+  for (const [i, start] of starts.entries()) {
     while (ended < i && ends[ended]! <= start) ended++;
     peak = Math.max(peak, i + 1 - ended);
   }
-  const active = sumOf(periods, ({ from, to }) => to - from);
+  return peak;
+}
+
+/**
+ * The number of threads that share a typical name, as those of several load generators do. A thread sends one request at
+ * a time. An overlap must exceed the rounding of 1 ms, and hold whether the timeStamp is the start or the end of a request.
+ */
+function copiesOf(threads: readonly Thread[]): number {
+  const counts = Float64Array.from(threads, (thread) =>
+    Math.min(
+      overlapOf(thread.map(({ start, elapsed }) => ({ from: start, to: start + elapsed - 1 }))),
+      overlapOf(thread.map(({ start, elapsed }) => ({ from: start - elapsed, to: start - 1 }))),
+    ),
+  );
+  return counts.sort()[counts.length >> 1]!;
+}
+
+/**
+ * Each of the `named` threads stands for `copies` of them. Returns `undefined` if they form no closed loop: if they send
+ * only one request each, if most of them replace threads that have ended, or if their requests still overlap.
+ */
+function usersOf(named: readonly Thread[], allThreads: number, copies: number): Users | undefined {
+  const requests = named.flat();
+  const periods = named.map(periodOf);
+  const threads = copies * named.length;
+  // In a distributed test, allThreads counts the threads of one server only.
+  const peak = copies * Math.max(Math.min(allThreads, named.length), overlapOf(periods));
+  const active = copies * sumOf(periods, ({ from, to }) => to - from);
   const busy = sumOf(requests, ({ elapsed }) => elapsed);
-  if (requests.length < 2 * threads.length || 2 * peak < threads.length || busy > 1.1 * active)
-    return undefined;
-  const think = Math.max(0, active - busy) / (requests.length - threads.length);
+  if (requests.length < 2 * threads || 2 * peak < threads || busy > 1.1 * active) return undefined;
+  const think = Math.max(0, active - busy) / (requests.length - threads);
   const { from, to } = periodOf(requests);
-  return { peak, mean: (active + threads.length * think) / (to - from), think: think * MILLISECOND };
+  return { peak, mean: (active + threads * think) / (to - from), think: think * MILLISECOND };
 }

@@ -1,5 +1,6 @@
 /** Reads the results of k6: the summary, and the points that `--out csv` and `--out json` write. */
-import { formatCount, formatDuration } from '../../analysis/format.js';
+import { formatCount, formatDuration, formatRatio } from '../../analysis/format.js';
+import { sumOf } from '../../kernel/collect.js';
 import { listed } from '../../kernel/text.js';
 import { MILLISECOND, SECOND } from '../../kernel/time.js';
 import type { DecimalMark } from '../../language/table/numbers.js';
@@ -27,6 +28,16 @@ interface Iterations {
   allocated?: number | undefined;
 }
 
+/** What k6 measures beside the latency and the failures of requests. */
+interface Aside {
+  readonly checks: number;
+  readonly failedChecks: number;
+  /** The mean time that a request waits for its connection, in ms. */
+  readonly blocked: number;
+}
+
+/** A wait for connections is worth a warning from this share of the latency. */
+const BLOCKED_SHARE = 0.1;
 const TIMEOUT_CODE = '1050';
 /** The latencies of protocols other than HTTP. */
 const OTHER_LATENCIES = ['grpc_req_duration', 'ws_session_duration', 'browser_http_req_duration'];
@@ -58,7 +69,10 @@ function numbersIn(values: object, metric: string): Values {
 interface Summary {
   readonly metrics?: Readonly<Record<string, { readonly values?: Values } | undefined>>;
   readonly config?: { readonly duration?: number };
-  readonly results?: { readonly metrics?: readonly { readonly name: string; readonly values?: Values }[] };
+  readonly results?: {
+    readonly metrics?: readonly { readonly name: string; readonly values?: Values }[];
+    readonly checks?: { readonly results?: readonly Values[] };
+  };
 }
 
 /**
@@ -74,13 +88,16 @@ function metricsOf(item: unknown): Readonly<Record<string, Values | undefined>> 
         each?.values ?? (each as Values),
       ]),
     );
-  return Object.fromEntries(
-    results.metrics.map((each) => {
+  const checks = Array.isArray(results.checks?.results) ? results.checks.results : [];
+  const total = (key: string) => sumOf(checks, (each) => Number(each?.[key] ?? 0));
+  return Object.fromEntries([
+    ...results.metrics.map((each) => {
       const { count, matches } = each?.values ?? {};
       const rate = each?.name === 'http_reqs' ? count / Number(config?.duration) : undefined;
       return [each?.name, { ...each?.values, rate, passes: matches }];
     }),
-  );
+    ['checks', { passes: total('passes'), fails: total('fails') }],
+  ]);
 }
 
 export const k6Summary: Format<unknown> = {
@@ -141,6 +158,9 @@ export const k6Summary: Format<unknown> = {
           allocated: of('vus_max').max,
         },
       );
+      const { passes = 0, fails = 0 } = of('checks');
+      const blocked = of('http_req_blocked').avg ?? 0;
+      warnOfAside(found, file, mean, { checks: passes + fails, failedChecks: fails, blocked });
       const warn = (text: string) => found.warnings.push(`${file}: ${text}`);
       const longest = formatDuration(max * MILLISECOND);
       if (max / 1000 > (0.05 * requests) / rate)
@@ -225,6 +245,7 @@ class Points {
   private readonly totals = new Map<string, number>();
   private failed = 0;
   private timeouts = 0;
+  private checks = 0;
 
   constructor(
     private readonly file: string,
@@ -248,6 +269,7 @@ class Points {
       iterations.count++;
       iterations.busySeconds += value / 1000;
     } else if (metric === 'dropped_iterations') iterations.dropped += value;
+    else if (metric === 'checks') this.checks++;
     else if (metric === 'vus') {
       iterations.usersMax = Math.max(iterations.usersMax, value);
       iterations.usersAtEnd = value;
@@ -276,11 +298,28 @@ class Points {
       },
       this.iterations,
     );
+    warnOfAside(found, file, summary.mean, {
+      checks: this.checks,
+      failedChecks: this.checks - (this.totals.get('checks') ?? 0),
+      blocked: (this.totals.get('http_req_blocked') ?? 0) / summary.requests,
+    });
     if (timeouts > 0)
       found.warnings.push(
         `${file}: ${formatCount(timeouts, 'request')} timed out. k6 records the timeout as their latency, so the real latencies are longer.`,
       );
   }
+}
+
+function warnOfAside(found: Found, file: string, latency: number | undefined, aside: Aside): void {
+  const { checks, failedChecks, blocked } = aside;
+  if (failedChecks > 0)
+    found.warnings.push(
+      `${file}: ${formatCount(failedChecks)} of ${formatCount(checks, 'check')} failed (${formatRatio(failedChecks / checks)}). A failed check is no failed request in k6, so the imported error rate leaves them out.`,
+    );
+  if (blocked * MILLISECOND > BLOCKED_SHARE * (latency ?? Infinity))
+    found.warnings.push(
+      `${file}: requests waited ${formatDuration(blocked * MILLISECOND)} on average for a connection (http_req_blocked). The imported latency is http_req_duration, which leaves that out.`,
+    );
 }
 
 /** Adds the measurement, and warns about the requests that k6 left out of it. */

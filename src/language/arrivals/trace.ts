@@ -13,13 +13,15 @@ export interface Trace {
   readonly at: readonly Instant[];
 }
 
+const TIME_TITLE = /^(time|date|start)|(^|_)at$/;
+
 export const trace: ArrivalProcess<Trace> = {
   name: 'trace',
   about:
     'Arrivals at recorded times, from a table or from a list such as [1s, 2s]. Dates and Unix times count from the first one. If other numbers have no unit, add one, as in unit=ms. If the table has several columns, choose one, as in column=time.',
   example: 'trace("arrivals.txt")',
   read: (call, { readFile }) =>
-    andThen(valuesOf(call, 'duration', readFile, instantReader()), (at) => {
+    andThen(valuesOf(call, 'duration', readFile, { usual: TIME_TITLE, readField: instantReader() }), (at) => {
       const fall = at.findIndex((value, index) => index > 0 && value < at[index - 1]!);
       return fall < 0
         ? ok({ kind: 'trace', at })

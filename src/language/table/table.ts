@@ -33,6 +33,9 @@ const SPACE = 32;
 /** The start of a comment. An error of a spreadsheet, such as `#N/A` or `#DIV/0!`, is none. */
 const COMMENT = /^\s*#(?!N\/A|[A-Z/0]+[!?])/;
 
+/** Excel's way to state the separator in the first line. */
+const STATED_SEPARATOR = /^"?sep=(.)"?[,;\t]*$/i;
+
 /** A title without the differences of spelling, so that `Time Stamp` and `time_stamp` name the same column. */
 export const keyOf = (title: string): string => title.toLowerCase().replace(/[\s_-]/g, '');
 
@@ -55,9 +58,10 @@ export function layoutOf(
   isHeader: (titles: Fields) => boolean,
   fallback = '',
 ): Layout {
+  const stated = STATED_SEPARATOR.exec(head[0] ?? '')?.[1];
   const starts = head.slice(0, HEAD_LINES).map((line, index) => {
-    const text = line.replace(COMMENT, '');
-    const separator = separatorOf(text) || fallback;
+    const text = stated !== undefined && index === 0 ? '' : line.replace(COMMENT, '');
+    const separator = stated ?? (separatorOf(text) || fallback);
     const fields = new Splitter(separator).parse(text).fields;
     return {
       index,

@@ -26,6 +26,7 @@ import { continuing } from '../../run/earlier-runs.js';
 import { dueAt, schedulesAfter, slowestWorkOf, timersOf } from '../../run/milestones.js';
 import { unfinishedPlans } from '../../run/model-plans.js';
 import { notContinued, withoutRecurring, withTimes } from '../../run/other-times.js';
+import { justAfter, remainingLoadOf } from '../../run/remaining-load.js';
 import type { PlannedScenario } from '../../run/run-plan.js';
 import { coverageOf, schedulesOf } from '../../run/schedules.js';
 import { changesOf, endOf, hasLastingLoad, longestCycle } from '../../run/stated-changes.js';
@@ -72,7 +73,10 @@ interface Need {
 export const laterPeriods: Probe = {
   applies: (measured) =>
     measured.scenario.timing!.isContinued &&
-    (isGrowing(measured) || hasLastingLoad(measured.scenario) || comingLoadIn(measured).length > 0) &&
+    (isGrowing(measured) ||
+      hasLastingLoad(measured.scenario) ||
+      comingLoadIn(measured).length > 0 ||
+      remainingLoadOf(measured.scenario, laterLength(measured.scenario)).length > 0) &&
     (!isComplete(measured) ||
       endsTooEarly(measured) ||
       needsAfter(measured, measured, pendingIn(measured), Infinity).length > 0),
@@ -169,8 +173,9 @@ function needsAfter(measured: Trial, last: Trial, pending: readonly Reason[], re
   const deferred = [...new Set([measured, last])]
     .flatMap((trial) => untilReturned(trial, length))
     .flatMap((need) => (need.end > duration ? { ...need, end: aligned(need.end) } : []));
+  const coming = [...deferred, ...untilLoadEnds(scenario, duration, around)];
   if (!hasLastingLoad(scenario))
-    return [...(last === measured && isGrowing(last) ? [{ end: longer }] : []), ...deferred];
+    return [...(last === measured && isGrowing(last) ? [{ end: longer }] : []), ...coming];
   const next = aligned(duration + length);
   const filledAt = roundUp(Math.ceil(Math.min(...driftsOf(last).map(({ reachedAt }) => reachedAt))));
   // One short run may dip below saturation by chance, so the mean of the measured runs counts too.
@@ -219,11 +224,26 @@ function needsAfter(measured: Trial, last: Trial, pending: readonly Reason[], re
   ];
   return [
     ...unsettled,
-    ...deferred,
+    ...coming,
     // Work that the file describes is more than a timer, whose expiry may do nothing.
     ...schedulesAfter(duration, scenario).map(({ period }) => ({ end: around(period) })),
     ...precautions.map((each): Need => ({ ...each, isPrecaution: true })),
   ];
+}
+
+/** The periods after `reached` that show the rest of a load that ends, and the changes during it. */
+function untilLoadEnds(scenario: Scenario, reached: Instant, around: (at: Instant) => Instant): Need[] {
+  if (scenario.expect.length === 0) return [];
+  const ends = remainingLoadOf(scenario, laterLength(scenario));
+  const last = Math.max(0, ...ends);
+  const changes = changesOf(scenario).filter((at) => at > reached && at < last);
+  return [...ends, ...changes.map((at) => Math.min(around(at), last))]
+    .filter((end) => end > reached)
+    .map((end) => ({
+      end,
+      isPrecaution: true,
+      subject: { kind: 'timer', name: 'the rest of the load', at_s: end / SECOND },
+    }));
 }
 
 /** The period in which deferred work begins to come back, and a run that is long enough after it to show a drift. */
@@ -338,7 +358,7 @@ function unsettledIn(last: Trial, pending: readonly Reason[]): readonly Reason[]
 export function laterPeriod(scenario: PlannedScenario, end: Instant): PlannedScenario {
   const { clients } = scenario;
   const hasEnded = (name: string) =>
-    clients.some((group) => group.name === name && endOf(group, scenario) < end);
+    clients.some((group) => group.name === name && justAfter(endOf(group, scenario)) < end);
   const expect = requirementsOf(scenario).filter(
     (each) =>
       !['recovers', 'rto', 'rpo'].includes(each.kind) &&

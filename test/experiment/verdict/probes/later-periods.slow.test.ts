@@ -93,3 +93,32 @@ test('a continued run finds the first outage that it has passed over, although t
   expect(verdict).toBe('fail');
   expect(followUp!.heldUntil_s).toBeLessThan(22_000);
 });
+
+describe('a load that ends after the duration', () => {
+  /** Ten requests a second for 45 s, and `extra` more in each of five seconds from 30 s. */
+  const traceWith = (extra: number) => {
+    const steady = Array.from({ length: 450 }, (_, i) => 100 * i);
+    const burst = Array.from({ length: 5 * extra }, (_, i) => 30_000 + Math.round((1000 * i) / extra));
+    return `trace([${[...steady, ...burst].sort((a, b) => a - b).join('ms, ')}ms])`;
+  };
+  const verdictOf = async (arrivals: string, bound: string, more = '') => {
+    const { verdict } = await decided(`
+duration: 10s
+${more}
+nodes: { api: { model: service, params: { cores: 1, operations: [ compute 20ms ] } } }
+clients: { u: { target: api, arrivals: '${arrivals}', timeout: 60s } }
+expect: [ ${bound} ]`);
+    return verdict;
+  };
+
+  test.each([
+    ['an overload', traceWith(90), 'mean(u) < 200ms', '', 'fail'],
+    ['a slight rise', traceWith(8), 'utilisation(api.cores) < 25%', '', 'fail'],
+    ['a burst at its last instant', `trace([1s, 2s${', 30s'.repeat(50)}])`, 'max(u) < 200ms', '', 'fail'],
+    ['a profile', 'profile(0s 10/s, 30s 10/s, 30s 100/s, 35s 100/s, 35s 0/s)', 'mean(u) < 200ms', '', 'fail'],
+    ['no change', traceWith(0), 'mean(u) < 200ms, throughput(u) > 9/s', '', 'pass'],
+    ['an overload that does not matter', traceWith(90), 'mean(u) < 200ms', 'continue: false', 'pass'],
+  ])('with %s', async (_, arrivals, bound, more, verdict) => {
+    expect(await verdictOf(arrivals, bound, more)).toBe(verdict);
+  });
+});
