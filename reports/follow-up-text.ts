@@ -8,12 +8,8 @@ import {
   trimZeros,
 } from '../src/analysis/format.js';
 import { MISS_RATIO } from '../src/analysis/record/stocks.js';
-import {
-  decidingEpisode,
-  type FollowUp,
-  type RunPeriod,
-  type TestedEpisode,
-} from '../src/analysis/results/follow-up.js';
+import { decidingEpisode } from '../src/analysis/results/deciding-episode.js';
+import type { FollowUp, RunPeriod, TestedEpisode } from '../src/analysis/results/follow-up.js';
 import type { ReasonOf } from '../src/analysis/results/reason.js';
 import { SECOND } from '../src/kernel/time.js';
 

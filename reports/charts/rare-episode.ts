@@ -2,7 +2,8 @@
 
 import { roughTime } from '../../src/analysis/format.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
-import { decidingEpisode, type TestedEpisode } from '../../src/analysis/results/follow-up.js';
+import { decidingEpisode } from '../../src/analysis/results/deciding-episode.js';
+import type { TestedEpisode } from '../../src/analysis/results/follow-up.js';
 import type { Result } from '../../src/analysis/results/result.js';
 import { rareText } from '../follow-up-text.js';
 import { highest, unitAxis } from './axes.js';

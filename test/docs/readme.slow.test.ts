@@ -78,9 +78,7 @@ describe('the README', () => {
     expect(project.run('npx vitest run database.test.js').code).toBe(0);
     const { text } = blocks.find(({ file }) => file === 'database.test.js')!;
     writeFileSync(join(project.folder, 'database.test.js'), text.replace('semi-sync', 'async'));
-    expect(project.run('npx vitest run database.test.js').output).toContain(
-      'linearizable(app) does not hold',
-    );
+    expect(project.run('npx vitest run database.test.js').output).toContain('linearizable(app) fails');
   });
 
   test('the table of replication guarantees matches the simulation', () => {

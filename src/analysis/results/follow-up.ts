@@ -96,6 +96,3 @@ export const followUp = record('What was tried beyond the measured period of the
 export type FollowUp = TypeOf<typeof followUp>;
 export type RunPeriod = TypeOf<typeof period>;
 export type TestedEpisode = TypeOf<typeof episode>;
-
-export const decidingEpisode = ({ episodes }: FollowUp = {}): TestedEpisode | undefined =>
-  episodes?.find(({ isDeciding }) => isDeciding);

@@ -4,7 +4,8 @@
  * `times/horizon.ts` has chosen the times. The verdict completes the sample, and then probes other times.
  */
 
-import { decidingEpisode, type FollowUp } from '../../analysis/results/follow-up.js';
+import { decidingEpisode } from '../../analysis/results/deciding-episode.js';
+import type { FollowUp } from '../../analysis/results/follow-up.js';
 import type { Reason } from '../../analysis/results/reason.js';
 import type { ExpectationResult, Result } from '../../analysis/results/result.js';
 import { worst } from '../../analysis/verdict.js';

@@ -16,6 +16,16 @@ const { escapeHtml } = await importSource('reports/pages/escape-html.ts');
 const { POLICY } = await importSource('reports/pages/html.ts');
 const { STYLE } = await importSource('reports/pages/html-style.ts');
 const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
+
+/** Leaves out the layouts of Vega that no built-in chart uses: maps, graphs, trees and word clouds. */
+const withoutLayouts = {
+  name: 'without-layouts',
+  setup({ onResolve, onLoad }) {
+    const filter = /^vega-(geo|force|hierarchy|wordcloud)$/;
+    onResolve({ filter }, ({ path }) => ({ path, namespace: 'empty' }));
+    onLoad({ filter, namespace: 'empty' }, () => ({ contents: 'export {}' }));
+  },
+};
 const { outputFiles, metafile } = await build({
   entryPoints: {
     main: 'src/host/page/main.ts',
@@ -32,6 +42,7 @@ const { outputFiles, metafile } = await build({
   outdir: 'dist',
   write: false,
   metafile: true,
+  plugins: [withoutLayouts],
 });
 
 /** esbuild escapes `</script`, but not `<!--`, which also changes where a script element ends. */

@@ -165,7 +165,7 @@ test('distributions use the syntax of scenario files', () => {
     ['5ms + uniform(0ms, 2ms)', 6],
     ['mixture(90% 1ms, 10% 9ms)', 1],
     ['hyperexponential(50% 10ms, 50% 10ms)', 10 * Math.LN2],
-    ['empirical([1ms, 3ms])', 2],
+    ['empirical([1ms, 3ms], interpolate=true)', 2],
   ] as const)
     expect(service(text)).toBeCloseTo(median, 6);
   const phases = compute("M/G/1 --arrivals 40/s --service 'erlang(2, 20ms)' --quantiles 90%");

@@ -1,6 +1,6 @@
 /** Gives a value the verdict of `foretell run`. Until then, it has only the verdict of its measured period. */
 
-import { decidingEpisode } from '../../../analysis/results/follow-up.js';
+import { decidingEpisode } from '../../../analysis/results/deciding-episode.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import type { Runner } from '../../run/runs.js';
 import { isAboutLater, verdictOfReason } from '../../verdict/reasons.js';
