@@ -20,6 +20,9 @@ import {
 const LISTED_PAUSE_MIN: Duration = 50 * MILLISECOND;
 const LISTED_PAUSES_MAX = 10_000;
 
+/** All digits of a number. */
+const EXACT = 17;
+
 export class GroupHeaps {
   readonly pauses: GcPause[] = [];
   private cycle: HeapCycle | undefined = undefined;
@@ -64,11 +67,11 @@ export class GroupHeaps {
     return list;
   }
 
-  /** The longest pause of a heap with the mean live data so far, to two digits. */
-  longest(): LongestPause | undefined {
+  /** The longest pause of a heap with the mean live data so far. Fewer digits of that mean need fewer cycles. */
+  longest(digits = 2): LongestPause | undefined {
     const { spec, longestByLive: known } = this;
     if (this.count === 0) return undefined;
-    const live = Number((this.liveSum / this.count).toPrecision(2));
+    const live = Number((this.liveSum / this.count).toPrecision(digits));
     if (!known.has(live)) {
       const cycle = isExhausted(spec, live) ? [] : heapCycleOf(spec, live);
       known.set(live, cycle.length > 0 ? longestPauseIn(cycle, this.limits.cpu) : undefined);
@@ -84,12 +87,13 @@ export class GroupHeaps {
   longestRate(): number {
     const { spec, count, working, clock } = this;
     return (
-      (count * spec.allocation) / (clock.now * (this.longest()?.everyBytes ?? Infinity) * working.size) || 0
+      (count * spec.allocation) /
+        (clock.now * (this.longest(EXACT)?.everyBytes ?? Infinity) * working.size) || 0
     );
   }
 
   record(): Omit<NonNullable<NonNullable<PodUse['memory']>['heap']>, 'peaks'> {
-    const longest = this.longest();
+    const longest = this.longest(EXACT);
     const every_s = 1 / this.longestRate() / SECOND;
     return {
       limit_bytes: this.spec.limit,
