@@ -77,7 +77,7 @@ export function shrunkText({ before, after, tried, finished }: Minimal): string 
       : `shrunk from ${sizeText(before)} to ${sizeText(after)} in ${formatCount(tried, 'run')}`;
   const grown =
     after.faults > before.faults ? `${how}, with random losses and delays written as single faults` : how;
-  return finished || tried === 0 ? grown : `${grown}; shrinking stopped at the time limit`;
+  return finished || tried === 0 ? grown : `${grown}; shrinking stopped at its limit`;
 }
 
 /** Says how the design differs from the original scenario. The list is empty if it does not differ. */

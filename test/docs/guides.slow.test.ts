@@ -143,7 +143,7 @@ test('the guide to daily traffic prints what it shows', () => {
   expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
 });
 
-test.each(['zones-and-regions', 'rollouts', 'alerts', 'estimate'])(
+test.each(['zones-and-regions', 'rollouts', 'alerts', 'estimate', 'rare-events'])(
   'the guide to %s prints what it shows',
   (guide) => {
     const project = projectWithoutCode();
@@ -152,13 +152,6 @@ test.each(['zones-and-regions', 'rollouts', 'alerts', 'estimate'])(
     expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
   },
 );
-
-test('the design in the guide to rare events fails by its breaker', () => {
-  const project = projectWithoutCode();
-  const [{ output }] = runAll('docs/how-to/rare-events.md', project) as [Ran];
-  project.remove();
-  expect(output).toMatch(/^FAIL.*open breaker to ads/s);
-});
 
 test('the guide to cost prints what it shows', () => {
   const project = projectWithoutCode();

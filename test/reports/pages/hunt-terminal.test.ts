@@ -76,7 +76,7 @@ test('a failure that could not be shrunk in time is marked', () => {
       failingHunt({ failures: [{ ...lost!, minimal: { ...lost!.minimal!, tried, finished, faults: [] } }] }),
       plain,
     ).replace(/\s+/g, ' ');
-  expect(shown(183, false)).toContain('in 183 runs; shrinking stopped at the time limit');
+  expect(shown(183, false)).toContain('in 183 runs; shrinking stopped at its limit');
   expect(shown(0, false)).toContain('Not shrunk');
 });
 
