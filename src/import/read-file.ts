@@ -8,7 +8,6 @@ import { inMebibytes, JSON_BYTES_MAX, LimitError } from './limits.js';
 import { refusalOfJson, refusalOfText } from './refusals.js';
 
 const PROBLEMS_MAX = 10;
-const JOINED_LINES = 10_000;
 
 /**
  * Receives the lines of one file. JSON lines and text are streamed, but a multi-line JSON document is parsed at the
@@ -18,10 +17,12 @@ export class FileReader {
   private mode: 'unknown' | 'json lines' | 'json document' | 'text' = 'unknown';
   private held: string[] = [];
   private heldLength = 0;
-  /** The number of entries at the start of `held` that are blocks of lines. */
-  private joined = 0;
+  /** The part of a document that follows the lines that are held. */
+  private readonly rest: string[] = [];
   private lines = 0;
   private problems = 0;
+  /** Set when the first lines have matched no format, so that the rest need not be read. */
+  isRefused = false;
   private textReader: Reader<string> | undefined;
   /** The lines of a JSON lines file may have different formats. */
   private readonly jsonReaders = new Map<Format<unknown>, Reader<unknown>>();
@@ -35,7 +36,8 @@ export class FileReader {
 
   line(text: string): void {
     this.lines++;
-    if (this.mode === 'unknown' && text.trim() !== '') this.mode = this.modeOf(text);
+    if (this.mode === 'unknown' && (text.trim() !== '' || this.lines === HEAD_LINES))
+      this.mode = this.modeOf(text);
     if (this.mode === 'json lines') this.jsonLine(text, this.lines);
     else if (this.textReader !== undefined) this.guarded(this.lines, () => this.textReader!.add(text));
     else if (this.hold(text) >= HEAD_LINES && this.mode === 'text') this.beginText();
@@ -43,7 +45,6 @@ export class FileReader {
     else if (
       this.mode === 'json document' &&
       this.held.length === 2 &&
-      this.joined === 0 &&
       text.startsWith('{') &&
       this.isKnown(text)
     ) {
@@ -57,10 +58,18 @@ export class FileReader {
     return this.mode === 'json document' && this.lines > 2;
   }
 
+  /** Takes the next part of a document, which may begin and end within a line. */
+  more(text: string): void {
+    this.heldLength += text.length;
+    checkLength(this.heldLength);
+    this.rest.push(text);
+  }
+
   /** If the rest of the file could not be read, `broken` gives the reason. */
   end(broken?: string): void {
-    if (broken !== undefined) this.report(this.lines + 1, broken);
-    if (this.mode === 'json document') this.document(this.held.join('\n'));
+    const rest = this.rest.join('');
+    if (broken !== undefined) this.report(this.lines + (rest.match(/\n/g)?.length ?? 0) + 1, broken);
+    if (this.mode === 'json document') this.document(this.held.concat(rest || []).join('\n'));
     else if (this.mode === 'text' && this.textReader === undefined) this.beginText();
     else if (this.mode === 'unknown' && broken === undefined) this.report(undefined, 'the file is empty');
     const { file, problems, textReader, jsonReaders } = this;
@@ -83,9 +92,6 @@ export class FileReader {
   private hold(text: string): number {
     this.heldLength += text.length + 1;
     checkLength(this.heldLength);
-    // Short lines take several times their length in memory until they are joined.
-    if (this.held.length === this.joined + JOINED_LINES)
-      this.joined = this.held.push(this.held.splice(this.joined).join('\n'));
     return this.held.push(text);
   }
 
@@ -138,7 +144,8 @@ export class FileReader {
   private beginText(): void {
     const head = this.held.join('\n');
     const format = TEXT_FORMATS.find((each) => each.matches(head));
-    if (format === undefined) this.report(undefined, refusalOfText(head));
+    this.isRefused = format === undefined;
+    if (this.isRefused) this.report(undefined, refusalOfText(head));
     const reader = format?.start(this.file, this.found, head) ?? { add() {} };
     this.textReader = reader;
     for (const [i, text] of this.held.splice(0).entries()) this.guarded(i + 1, () => reader.add(text));

@@ -12,6 +12,14 @@ export function quantileNamed(name: string): number | undefined {
   return Number(`${percent}e-2`) || undefined;
 }
 
+/** The hint for a name such as `p0.95`, which is a percentile below 1 but usually stands for a quantile. */
+export function quantileHint(name: string): string | undefined {
+  const quantile = quantileNamed(name) ?? 1;
+  return quantile < 0.01
+    ? `the number is in percent, so write p${inPercent(inPercent(quantile))} for the quantile ${inPercent(quantile)}`
+    : undefined;
+}
+
 /**
  * Joins items for a sentence: `a, b and c`; beyond `max` items `a, b and 3 more`. Uses semicolons if the items contain
  * commas: `a, 1 s; b and c`.

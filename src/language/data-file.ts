@@ -2,6 +2,8 @@
  * Reads the values of `empirical` and `trace`: a list, or one column of a table. The unit is given with each value, in the
  * title of the column, or by `unit=`. The caller provides the function that reads files.
  */
+import { numbersFrom } from '../kernel/collect.js';
+import { listed } from '../kernel/text.js';
 import { type Bound, bind, type Call, quantityOf, readEach } from './arguments.js';
 import { type Expression, fail, ok, show } from './expression.js';
 import type { ReadFile } from './outside.js';
@@ -10,8 +12,8 @@ import { expectedQuantity, parseQuantity, type ReadKind, unitsOf } from './quant
 import { didYouMean, oneOf } from './suggest.js';
 import { TableError } from './table/error.js';
 import { Lines } from './table/lines.js';
-import { type DecimalMark, numberOf } from './table/numbers.js';
-import { singleValueCheck } from './table/row-meaning.js';
+import { type DecimalMark, numberOf, splitUnit } from './table/numbers.js';
+import { OtherColumns } from './table/other-columns.js';
 import {
   checkWidth,
   type Fields,
@@ -23,6 +25,7 @@ import {
   Rows,
   unitIn,
 } from './table/table.js';
+import { describesRequest } from './table/titles.js';
 
 export const VALUES_MAX = 1_000_000;
 const CHUNK = 2 ** 16;
@@ -50,7 +53,7 @@ interface ColumnReader {
 
 type Source = Expression & { readonly text: string };
 
-/** Parses `name(FILE, unit=ms, column=latency)` or `name([1ms, 2ms])`. */
+/** Parses `name(FILE, unit=ms, column=latency, ignore=[retries])` or `name([1ms, 2ms])`. */
 export function valuesOf(
   call: Call,
   kind: ReadKind,
@@ -61,7 +64,7 @@ export function valuesOf(
   },
 ): Read<readonly number[]> {
   const example = `${call.name}("values.txt", unit=ms) or ${call.name}([1ms, 2ms])`;
-  const bound = bind(call, ['file', 'unit', 'column'], 1, example);
+  const bound = bind(call, ['file', 'unit', 'column', 'ignore'], 1, example);
   if (!bound.ok) return bound;
   const source = bound.value.get('file')!;
   if (source.kind === 'list')
@@ -91,14 +94,7 @@ function tableValues(
   given: Bound,
   { usual, readField }: ColumnReader,
 ): Read<readonly number[]> {
-  // Counting the lines is much quicker than reading them.
-  if (
-    linesIn(text)
-      .filter(Boolean)
-      .drop(VALUES_MAX + HEAD_LINES)
-      .some(Boolean)
-  )
-    return tooMany(source);
+  if (hasMoreLines(text, VALUES_MAX + HEAD_LINES)) return tooMany(source);
   const head = linesIn(text).take(HEAD_LINES).toArray();
   const named = layoutOf(head, (titles) => titledIn(titles, given.get('column')) >= 0);
   const layout =
@@ -113,17 +109,67 @@ function tableValues(
     if (stated !== undefined && titled !== undefined && titled !== unitIn(`_${unit}`).unit)
       return fail(stated, `the unit ${titled}`, show(stated), `the title ${title} states it`);
     const notation = { unit, mark: layout.mark };
-    const check = singleValueCheck(layout, column);
-    return valuesIn(text, layout, source, (fields) => {
-      check(fields);
-      return readField(fields[column] ?? '', notation);
+    return andThen(unmentioned(layout, column, given.get('ignore'), source), (indices) => {
+      const others = new OtherColumns(indices, layout.mark);
+      const values = valuesIn(text, layout, source, (fields) => {
+        others.add(fields);
+        return readField(fields[column] ?? '', notation);
+      });
+      const isNamed = titled !== undefined || usual.test(title);
+      const unclear = new Set([...others.possibleCounts, ...(isNamed ? [] : others.possibleNames)]);
+      return values.ok && unclear.size > 0 ? unclearRows(layout, unclear, given, source) : values;
     });
   });
 }
 
+/** The columns that neither `column` nor `ignore` names, and whose titles are not understood. */
+function unmentioned(
+  layout: Layout,
+  column: number,
+  ignore: Expression | undefined,
+  source: Source,
+): Read<readonly number[]> {
+  return andThen(
+    readEach(itemsOf(ignore), (item) => indexOf(layout, item, source)),
+    (ignored) =>
+      ok(
+        numbersFrom(0, layout.width).filter(
+          (i) => i !== column && !ignored.includes(i) && !describesRequest(layout.titles?.[i] ?? ''),
+        ),
+      ),
+  );
+}
+
+const itemsOf = (given: Expression | undefined): readonly Expression[] =>
+  given === undefined ? [] : given.kind === 'list' ? given.items : [given];
+
+function unclearRows(
+  layout: Layout,
+  unclear: ReadonlySet<number>,
+  given: Bound,
+  source: Source,
+): Read<never> {
+  const names = [...unclear].sort((a, b) => a - b).map((i) => nameAt(layout, i));
+  const ignored = [...itemsOf(given.get('ignore')).map(nameOf), ...names].map(asArgument);
+  return fail(
+    source,
+    'a table in which each row is one value',
+    `${names.length === 1 ? 'the column' : 'the columns'} ${listed(names)} in ${source.text}, which could hold counts or tell quantities apart`,
+    `a table of counts, percentiles or several metrics cannot be used. If each row is one request, add ignore=[${ignored.join(', ')}]`,
+  );
+}
+
+/** Counts the lines that are not empty, which is much quicker than reading them. */
+function hasMoreLines(text: string, most: number): boolean {
+  const line = /[^\r\n]+/g;
+  let count = 0;
+  while (count <= most && line.test(text)) count++;
+  return count > most;
+}
+
 /** Reads a number in the unit of its column, or a quantity with a unit of its own. */
 export function quantityIn(field: string, kind: ReadKind, { unit = '', mark }: Notation): number {
-  const [, digits = '', own = ''] = /^(.*?\d)\s*([^\d.,]*)$/.exec(field) ?? [];
+  const { digits, unit: own } = splitUnit(field);
   const number = numberOf(digits, mark);
   const read = parseQuantity(kind, Number.isNaN(number) ? field : `${number}${own || unit}`);
   if (read.ok) return read.value;
@@ -136,7 +182,7 @@ export function quantityIn(field: string, kind: ReadKind, { unit = '', mark }: N
 
 /** A header has a word, and neither a number nor a missing value. */
 const isHeader = (titles: Fields): boolean =>
-  titles.some((title) => /^\p{L}/u.test(title)) &&
+  titles.some((title) => /^\p{L}/u.test(keyOf(title))) &&
   !titles.some((title) => /^([-+.]?\d|(n\/?a|nan|null|inf(inity)?)$)/.test(title));
 
 /** pandas numbers the columns that have no name, and gives no title to the index that begins each row. */
@@ -152,31 +198,41 @@ function* linesIn(text: string): Generator<string> {
 
 /** The index of the column with the values. `given` is its title or its number. */
 function columnOf(
-  { titles = [], first }: Layout,
+  layout: Layout,
   given: Expression | undefined,
   source: Source,
   usual: RegExp,
 ): Read<number> {
-  const names = first.flatMap((field, i) =>
-    field === '' ? [] : [/\D/.test(titles[i] ?? '') ? titles[i]! : String(i + 1)],
+  if (given !== undefined) return indexOf(layout, given, source);
+  const names = namesIn(layout);
+  if (names.length <= 1) return ok(Math.max(0, layout.first.findIndex(Boolean)));
+  const likely = names.find((name) => usual.test(name)) ?? (/\D/.test(names[0]!) ? 'NAME' : 'NUMBER');
+  return fail(
+    source,
+    'a file with one column, or the argument column',
+    `${names.length} columns in ${source.text}`,
+    `choose ${oneOf(names)}, as in column=${asArgument(likely)}${layout.titles === undefined ? ', or write decimals with a point' : ''}`,
   );
-  if (given === undefined) {
-    if (names.length <= 1) return ok(Math.max(0, first.findIndex(Boolean)));
-    const likely = names.find((name) => usual.test(name)) ?? (/\D/.test(names[0]!) ? 'NAME' : 'NUMBER');
-    const hint = `choose ${oneOf(names)}, as in column=${likely.includes(' ') ? `"${likely}"` : likely}${titles.length === 0 ? ', or write decimals with a point' : ''}`;
-    return fail(
-      source,
-      'a file with one column, or the argument column',
-      `${names.length} columns in ${source.text}`,
-      hint,
-    );
-  }
+}
+
+function indexOf(layout: Layout, given: Expression, source: Source): Read<number> {
+  const { titles = [], first } = layout;
   const name = nameOf(given);
+  const names = namesIn(layout);
   const column = /^\d+$/.test(name) ? Number(name) - 1 : titledIn(titles, given);
   return column >= 0 && column < first.length
     ? ok(column)
     : fail(given, `a column of ${source.text}: ${oneOf(names)}`, name, didYouMean(name, names));
 }
+
+/** The title of a column, or else its number. */
+const nameAt = ({ titles = [] }: Layout, i: number): string =>
+  /\D/.test(titles[i] ?? '') ? titles[i]! : String(i + 1);
+
+const namesIn = (layout: Layout): readonly string[] =>
+  layout.first.flatMap((field, i) => (field === '' ? [] : [nameAt(layout, i)]));
+
+const asArgument = (name: string): string => (/^[\w@.-]+$/.test(name) ? name : `"${name}"`);
 
 const nameOf = (column: Expression): string => (column.kind === 'quoted' ? column.text : show(column));
 

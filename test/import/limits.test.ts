@@ -37,8 +37,14 @@ test('empty and compressed files are told apart from their first bytes', async (
   expect((await read(gzipSync('latency_ms\n5\n6'))).measurements).toMatchObject([{ requests: 2 }]);
 });
 
-test('a document of very many lines keeps their numbers', () => {
-  expect(foundIn(`[\n${'1,\n'.repeat(25_000)}}`).problems[0]).toMatchObject({ line: 25_002 });
+test('a document of several blocks keeps the numbers of its lines', async () => {
+  expect((await read(`[\n${'"abcdefghi",\n'.repeat(50_000)}}`)).problems[0]).toMatchObject({ line: 50_002 });
+});
+
+test.each(['y\n', '\n'])('a file of the lines %j is refused by its start', async (line) => {
+  expect((await read(line.repeat(1000), 2 * JSON_BYTES_MAX)).problems).toMatchObject([
+    { reason: expect.stringContaining('the format is none of') },
+  ]);
 });
 
 test('a YAML document is refused before it is parsed', () => {

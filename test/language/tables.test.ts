@@ -52,6 +52,10 @@ test.each([
   fc.assert(property, SEEDED);
 });
 
+test('a format with only whole numbers has no decimal mark', () => {
+  for (const field of ['1.200', '1,200', '1200.0', '1.200E+03']) expect(numberOf(field, 'none')).toBe(1200);
+});
+
 test('dates read back with any offset, and an impossible one is refused', () => {
   const offsets = fc.constantFrom('+00:00', '+01:00', '-03:30', '+12:45');
   const property = fc.property(fc.integer({ min: 0, max: 4e12 }), offsets, (ms, offset) => {
@@ -74,7 +78,13 @@ test.each([
   ['the header of pandas', ',0\n0,12.5\n1,1200\n', ', unit=ms'],
   ['a stated separator', 'sep=;\nid;latency_ms\n1;12,5\n2;1200\n', ', column=latency'],
   ['one metric and counts of 1', 'metric,count,ms\na,1,12.5\na,1,1200\n', ', ms, ms'],
-  ['a column by number', '/a\t12.5\n/b\t1200\n', ', ms, 2'],
+  ['the usual columns of a log', 'user_id,status,bytes,latency\n7,200,9,12.5\n4,503,8,1200', ', ms, latency'],
+  ['a column by number', '/a\t12.5\n/b\t1200\n', ', ms, 2, ignore=1'],
+  [
+    'Unix times and ignored numbers',
+    'ts,a b,c,elapsed\n1767225600,7,3,12.5\n1767225601,7,2,1200',
+    ', ms, elapsed, ignore=["a b", 3]',
+  ],
 ])('samples with %s', (_, text, args) => {
   expect(samples(text, args)).toEqual([12.5, 1200]);
 });
@@ -86,9 +96,11 @@ test.each([
   ['12\n', '', 'add an argument such as unit=ms'],
   ['a,b\n1,2\n', ', unit=ms', '2 columns in f: choose a or b'],
   ['id,latency_ms\n1,2\n', '', 'as in column=latency_ms'],
-  ['latency_ms,count\n5,1\n10,2\n', ', column=latency', 'line 3 of f: count is 2'],
-  ['percentile,latency_ms\np50,1\n', ', column=latency', 'percentile is p50'],
-  ['metric_name,metric_value\na,1\nb,2\n', ', ms, metric_value', 'mixes a and b'],
+  ['latency_ms,n\n5,1\n10,1\n20,7\n', ', column=latency', 'the column n in f, which could hold counts'],
+  ['level,latency_ms\np50,1\n', ', column=latency', 'add ignore=[level]'],
+  ['what,value\na,1\nb,2\n', ', ms, value', 'add ignore=[what]'],
+  ['a,b c,latency_ms\n5,6,7\n', ', column=latency, ignore=a', 'add ignore=[a, "b c"]'],
+  ['a,latency_ms\n5,7\n', ', column=latency, ignore=b', 'b: '],
   ['12,5\n13,5\n', ', unit=ms', 'write decimals with a point'],
   ['a;b\nx;1.200\n', ', ms, b', '1.200 can mean 1.2 or 1200'],
   ['a,b\nx,12,5\n', ', ms, b', 'expected 2 fields, found 3'],
@@ -101,6 +113,7 @@ test.each([
 test.each([
   ['times since the start', '0\n500\n1000.25', ', unit=ms'],
   ['Unix times in ms', 'timestamp\n1767225600000\n1767225600500\n1767225601000.25', ', unit=ms'],
+  ['a title of Elasticsearch', '@timestamp\n1767225600\n1767225600.5\n1767225601.00025', ''],
   ['Unix times in s', '1767225600.1\n1767225600.6\n1767225601.10025', ''],
   [
     'dates',
@@ -124,8 +137,8 @@ test('a first sample of 0 after an empty column is no header', () => {
   expect(samples(',0\n,5\n', ', unit=ms')).toEqual([0, 5]);
 });
 
-test('counts per second are no arrivals', () => {
-  expect(arrivals('time,requests\n1767225600,100\n', ', column=time')).toContain('requests is 100');
+test.each(['100', '"1,200"', '0.5', '12 req/s'])('a time with the value %s is not one arrival', (value) => {
+  expect(arrivals(`time,value\n1767225600,${value}\n`, ', column=time')).toContain('the column value');
 });
 
 test('empirical keeps the mean of its samples, except in a replay file of 0.5', () => {

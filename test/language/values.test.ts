@@ -104,6 +104,7 @@ test('a lognormal distribution has any two percentiles that it is given', () => 
   const at = quantile(distribution('lognormal(p999=80 ms, p95=5 ms)'));
   expect([at(0.95) / 1e6, at(0.999) / 1e6]).toEqual([expect.closeTo(5), expect.closeTo(80)]);
   expect(printDistribution(distribution('lognormal(p50=1ms, p99=5ms)'))).toBe('lognormal(p50=1ms, p99=5ms)');
+  expect(() => distribution('lognormal(p0.5=1ms, p0.99=5ms)')).toThrow('percentiles of at least 1');
   expect(() => distribution('lognormal(p50=5ms, p95=1ms)')).toThrow('a p95 that is at least p50');
   expect(() => distribution('lognormal(p50=1ms, p95=2ms, p99=9ms)')).toThrow('two percentiles');
 });

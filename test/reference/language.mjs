@@ -120,11 +120,11 @@ const quantities = () => [
       ],
       [
         'header',
-        'Case, spaces and underscores do not matter. A title such as `latency_ms` or `latency (ms)` states the unit of its column.',
+        'Case, spaces and underscores do not matter. A title such as `latency_ms` or `size (kB)` states the unit of its column.',
       ],
       [
         'rows',
-        'For `empirical` and `trace`, each row is one value. A column such as `count`, `requests` or `percentile` with a number other than 1 is an error, and so is a column `metric` with several names.',
+        'For `empirical` and `trace`, each row is one value. Other numbers could be counts or percentiles, so list their columns, as in `ignore=[threads, retries]`. Row numbers, Unix times, ids, and the latency, status and bytes of a request are exempt. If the title of the chosen column is as vague as `value`, also list the columns whose words differ.',
       ],
       [
         'skipped',

@@ -8,8 +8,9 @@ export interface Arc {
 }
 
 const MOVES_PER_NODE = 250;
-/** Each move takes a time in proportion to the graph, so a large graph gets no more of them than one of 32 nodes. */
+/** Each move takes a time in proportion to the graph, so a large graph gets no more time than one of 64 nodes. */
 const MOVES_MAX = 32 * MOVES_PER_NODE;
+const NODE_MOVES_MAX = 64 * MOVES_MAX;
 /** The cost of each rank, and of each pixel beyond the width limit. An arrow costs 1 for each rank that it spans. */
 const RANK_COST = 2;
 const EXCESS_COST = 0.05;
@@ -60,7 +61,7 @@ export function ranked(
     state = (state * 48_271) % 2_147_483_647;
     return state % bound;
   };
-  const moves = Math.min(MOVES_MAX, MOVES_PER_NODE * widths.length);
+  const moves = Math.min(MOVES_MAX, MOVES_PER_NODE * widths.length, NODE_MOVES_MAX / widths.length);
   for (let i = 0; i < moves; i++) {
     const ranks = [...current.ranks];
     const node = below(ranks.length);

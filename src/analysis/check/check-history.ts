@@ -13,14 +13,16 @@ import {
 } from '../history/guarantee-names.js';
 import type { HistoryEvent, Json, Operation } from '../history/history.js';
 import { isObjectName, OBJECT_NAMES } from '../history/object-names.js';
-import { type FailedMeaning, type PairedHistory, pairOperations } from '../history/pair.js';
+import { type FailedMeaning, pairOperations } from '../history/pair.js';
 import { type HistoryProblem, PROBLEMS_MAX } from '../history/problem.js';
 import { type ReadHistory, type ReadOptions, readHistory } from '../history/read-history.js';
 import type { HistorySummary } from '../results/check-result.js';
 import type { Verdict } from '../verdict.js';
 import { inferInitialWrites, initialAppends } from './check-history/initial-state.js';
-import { isKeyed } from './check-history/keyed.js';
+import { isKeyed, overlookedKeys } from './check-history/keyed.js';
 import { misfits, oneOfEach } from './check-history/misfits.js';
+import { accessesOf, withMixedTypes } from './check-history/mixed-types.js';
+import { whyVacuous } from './check-history/vacuous.js';
 import { checkConsistency, checkStaleness } from './consistency.js';
 import type { SessionResult } from './guarantee.js';
 import {
@@ -30,10 +32,10 @@ import {
 } from './linearizability.js';
 import { specificationOf } from './objects/index.js';
 import { ILLEGAL, type Specification } from './objects/specification.js';
-import { isList, jsonKey, showJson } from './objects/value.js';
+import { isList, jsonKey } from './objects/value.js';
 import { serversIn } from './recorded-faults.js';
 import { checkSessionGuarantee } from './session-guarantees.js';
-import { isRead, writtenBy } from './sessions/history.js';
+import { isRead } from './sessions/history.js';
 
 export interface CheckHistoryOptions extends ReadOptions {
   /** One of {@link OBJECT_NAMES}. */
@@ -100,11 +102,7 @@ export type Guarantee =
   | { readonly kind: 'consistency'; readonly name: ConsistencyName }
   | { readonly kind: 'staleness'; readonly bound: StalenessBound };
 
-export type GuaranteeResult = SessionResult & {
-  readonly observed?: string;
-  /** Set if the guarantee passes only because no operation tested it. The text explains why. */
-  readonly idle?: string;
-};
+export type GuaranteeResult = SessionResult & { readonly observed?: string };
 
 /** Checks whether the history satisfies a guarantee. */
 export function checkHistoryGuarantee(
@@ -124,11 +122,9 @@ export function checkHistoryGuarantee(
       case 'session': {
         const server = serversIn(events);
         const result = checkSessionGuarantee(history, guarantee.name, { ...checkOptions, server });
-        const { verdict, checked } = result;
-        const idle = verdict === 'pass' && checked === 0 && hasReadsAndWrites(history);
-        return idle
-          ? { ...result, idle: `no session performed operations to which ${guarantee.name} applies` }
-          : result;
+        if (result.verdict !== 'pass' || result.checked > 0) return result;
+        const reason = `no session performed operations to which ${guarantee.name} applies`;
+        return { ...result, verdict: 'inconclusive', reason };
       }
       case 'consistency':
         return checkConsistency(history, guarantee.name, checkOptions);
@@ -137,12 +133,6 @@ export function checkHistoryGuarantee(
     }
   });
 }
-
-/** Whether there are both reads and writes. */
-const hasReadsAndWrites = (history: readonly Operation[]): boolean =>
-  [true, false].every((reads) =>
-    history.some(({ f, outcome }) => outcome === 'ok' && ['read', 'r'].includes(f) === reads),
-  );
 
 type Checker<R> = (spec: Specification, history: readonly Operation[], events: readonly HistoryEvent[]) => R;
 
@@ -161,7 +151,12 @@ function readAndEvaluate<R extends CheckOutcome>(
   const keyed = isKeyed(name, read, options.keyed ?? 'auto');
   const writesReturn = name === 'write-once-register';
   const paired = pairOperations(read.events, { keyed, failed: 'observed', writesReturn });
-  const problems = [...read.problems, ...oneOfEach(paired.problems)];
+  const mayHaveKeys = !keyed && options.keyed !== false && name !== 'multi-register';
+  const problems = [
+    ...read.problems,
+    ...oneOfEach(paired.problems),
+    ...(mayHaveKeys ? overlookedKeys(read) : []),
+  ];
   const counted = paired.operations.filter(({ outcome }) => failed === 'observed' || outcome !== 'fail');
   const all = problems.length > 0 ? problems : misfits(spec, counted);
   if (all.length > 0) return { kind: 'rejected', problems: all.slice(0, PROBLEMS_MAX) };
@@ -181,12 +176,12 @@ function readAndEvaluate<R extends CheckOutcome>(
   const revealsState = GUARANTEE_OBJECTS.some((each) => each === name);
   const before = isInitialUnknown && revealsState ? inferInitialWrites(name, known) : [];
   const evaluated = evaluate(spec, before.length === 0 ? known : [...before, ...known], read.events);
-  const reason = warningsOf(evaluated, {
-    spec,
-    known,
-    paired,
-    isInitialUnknown: isInitialUnknown && !revealsState,
-  });
+  const qualified = {
+    ...evaluated,
+    ...doubtsOf(evaluated, spec, relevant, isInitialUnknown && !revealsState),
+  };
+  // The values of an own data type have no known roles, so only its keys are compared.
+  const compared = isObjectName(name) ? known : known.map((one) => ({ ...one, input: null, output: null }));
   const counts = {
     format: read.format,
     events: read.events.length,
@@ -203,35 +198,27 @@ function readAndEvaluate<R extends CheckOutcome>(
     ...notesOnInitialState(isInitialUnknown, before),
     ...notesOn(counts),
   ];
-  return { kind: 'checked', result: { ...evaluated, ...reason }, summary: { ...counts, notes } };
+  return {
+    kind: 'checked',
+    result: withMixedTypes(qualified, accessesOf(compared)),
+    summary: { ...counts, notes },
+  };
 }
 
 const rejected = (expected: string, received: string, hint = '') =>
   ({ kind: 'rejected', problems: [{ expected, received, hint }] }) as const;
 
-interface SuspectOperations {
-  readonly spec: Specification;
-  readonly known: readonly Operation[];
-  readonly paired: PairedHistory;
-  /** Whether the initial state is unknown. */
-  readonly isInitialUnknown: boolean;
-}
-
-/** Downgrades an unreliable verdict to `inconclusive`, or adds a warning if a recording error probably caused it. */
-function warningsOf(
+/** Downgrades an unreliable verdict to `inconclusive`. */
+function doubtsOf(
   { verdict }: CheckOutcome,
-  { spec, known, paired, isInitialUnknown }: SuspectOperations,
-): Partial<Pick<CheckOutcome, 'verdict' | 'reason'>> {
-  const counted = known.filter(({ outcome }) => outcome !== 'fail');
-  if (verdict === 'pass' && counted.length > 0 && counted.every((one) => spec.isRead?.(one) === true))
-    return { verdict: 'inconclusive', reason: NOTHING_WRITTEN };
-  if (verdict !== 'fail') return {};
-  if (isInitialUnknown) return { verdict: 'inconclusive', reason: BEGINS_IN_THE_MIDDLE };
-  const reason = whyUnwritten(paired.operations);
-  return reason === undefined ? {} : { reason };
+  spec: Specification,
+  operations: readonly Operation[],
+  isInitialUnknown: boolean,
+): Partial<CheckOutcome> {
+  const ofFailure = verdict === 'fail' && isInitialUnknown ? BEGINS_IN_THE_MIDDLE : undefined;
+  const reason = verdict === 'pass' ? whyVacuous(spec, operations) : ofFailure;
+  return reason === undefined ? {} : { verdict: 'inconclusive', reason };
 }
-
-export const NOTHING_WRITTEN = 'the history contains no writes, so there is nothing to check';
 
 const BEGINS_IN_THE_MIDDLE =
   'no order of the operations explains the results from an empty initial state, but the file starts in the middle of an operation, so the initial state is unknown. Set it with --initial';
@@ -308,35 +295,4 @@ function notesOn(counts: Omit<HistorySummary, 'notes'>): string[] {
   if (skippedEvents > 0)
     notes.push(`${were(skippedEvents, 'event')} skipped for coming from non-client processes`);
   return notes;
-}
-
-const WRITES: ReadonlySet<string> = new Set(['w', 'put', 'add', 'enqueue', 'push']);
-const READS: ReadonlySet<string> = new Set(['read', 'r', 'get', 'dequeue', 'pop']);
-
-const nameOf = ({ key }: Operation, value: Json) => `${jsonKey(key ?? null)} ${jsonKey(value)}`;
-
-/**
- * Detects reads that return an unwritten value only because of its type: a number was written and a string was read, or
- * vice versa.
- *
- * Explains the first read whose value matches a write except in type. Returns `undefined` if there is none.
- */
-function whyUnwritten(operations: readonly Operation[]): string | undefined {
-  const written = new Set<string>();
-  for (const operation of operations) {
-    const value = WRITES.has(operation.f) ? operation.input : writtenBy(operation);
-    if (value !== undefined) written.add(nameOf(operation, value));
-  }
-  for (const operation of operations) {
-    const { f, output, outcome, process, start } = operation;
-    if (outcome !== 'ok' || !READS.has(f) || written.has(nameOf(operation, output))) continue;
-    const twin =
-      typeof output === 'number' ? String(output) : typeof output === 'string' ? Number(output) : null;
-    if (twin === null || output === '' || !written.has(nameOf(operation, twin))) continue;
-    return (
-      `Process ${process} read ${showJson(output)} (event ${start}), but ${showJson(twin)} was written. A number and ` +
-      'a string are different values, so the history must record reads and writes with the same type.'
-    );
-  }
-  return undefined;
 }

@@ -4,6 +4,8 @@
  * Uses Jepsen's names and meanings of fields.
  */
 import { listed } from '../../kernel/text.js';
+import { keyOf } from '../../language/table/table.js';
+import { TIME_TITLES } from '../../language/table/titles.js';
 import type { HistoryEvent, Json } from './history.js';
 import { type HistoryProblem, PROBLEMS_MAX } from './problem.js';
 import { readProcesses } from './processes.js';
@@ -27,6 +29,8 @@ export interface HistoryText {
   readonly problems: readonly HistoryProblem[];
   /** Number of events with a value such as Jepsen's `#jepsen.independent/tuple [key value]`. */
   readonly tuples: number;
+  /** The fields of clients' events that no checker knows. */
+  readonly unusedFields?: readonly string[];
   /** Notes on ambiguous events and how they were interpreted. */
   readonly notes: readonly string[];
   /** A warning that durations may be wrong, because the unit of the times is uncertain. */
@@ -50,8 +54,11 @@ const KNOWN: ReadonlySet<string> = new Set([
   ...TIME_UNITS.map((unit) => `time_${unit}`),
 ]);
 
-/** What loggers call the time of an event. */
-const TIMESTAMPS: readonly string[] = ['timestamp', '@timestamp', 'ts'];
+/** The further fields that a checker reads, or that a run writes. */
+const UNDERSTOOD: ReadonlySet<string> = new Set([
+  ...['key', 'node', 'final', 'final?', 'client', 'name', 'rank'],
+  ...['redelivered', 'redelivered?', 'acknowledged', 'effects', 'seek-to-beginning?', 'rebalance-log'],
+]);
 
 /** The operations of a lock have no value. */
 const VALUELESS: ReadonlySet<Json | undefined> = new Set(['acquire', 'release']);
@@ -97,6 +104,7 @@ export function createEventCollector(unit?: TimeUnit): EventCollector {
         events: ordered.events,
         problems,
         tuples,
+        unusedFields: read.unused,
         notes: [...notes, ...read.notes, ...ordered.notes, ...warnings.notes],
         ...(warnings.warning !== undefined && { timesWarning: warnings.warning }),
       };
@@ -108,6 +116,7 @@ interface ReadEvents {
   /** The events, each with its recorded index or NaN if it has none. */
   readonly events: readonly HistoryEvent[];
   readonly times: readonly (RawTime | undefined)[];
+  readonly unused: readonly string[];
   readonly notes: readonly string[];
 }
 
@@ -117,9 +126,12 @@ interface ReadEvents {
 function toEvents(drafts: readonly Draft[], addProblem: (problem: HistoryProblem) => void): ReadEvents {
   const processes = readProcesses(drafts.map(({ fields }) => fields));
   const noF = drafts.every(({ fields }) => (fields.f ?? null) === null);
-  const stamp = TIMESTAMPS.find((name) =>
-    drafts.every(({ fields }) => timeIn(fields) === 'none' && isDate(fields[name])),
+  const stamp = Object.keys(drafts[0]?.fields ?? {}).find(
+    (name) =>
+      TIME_TITLES.includes(keyOf(name)) &&
+      drafts.every(({ fields }) => timeIn(fields) === 'none' && isDate(fields[name])),
   );
+  const unused = new Set<string>();
   const events: HistoryEvent[] = [];
   const times: (RawTime | undefined)[] = [];
   for (const [position, { fields, line }] of drafts.entries()) {
@@ -152,6 +164,8 @@ function toEvents(drafts: readonly Draft[], addProblem: (problem: HistoryProblem
     if (type === undefined || process === undefined || typeof f !== 'string' || time === undefined) continue;
     const index = typeof fields.index === 'number' ? fields.index : Number.NaN;
     const extra = extraOf(fields);
+    if (process !== 'nemesis')
+      for (const name in extra) if (name !== stamp && !UNDERSTOOD.has(name)) unused.add(name);
     times.push(time === 'none' ? undefined : time);
     events.push({
       index,
@@ -164,7 +178,13 @@ function toEvents(drafts: readonly Draft[], addProblem: (problem: HistoryProblem
       ...(extra === undefined ? {} : { extra }),
     });
   }
-  return { events, times, notes: processes.notes };
+  const note = `these fields were not used: ${listed([...unused], 8)}`;
+  return {
+    events,
+    times,
+    unused: [...unused],
+    notes: [...processes.notes, ...(unused.size > 0 ? [note] : [])],
+  };
 }
 
 /** Without any value, every read would return null, and most checks would pass. */

@@ -30,7 +30,11 @@ async function readInto(reader: FileReader, file: string): Promise<void> {
   const { size } = statOf(file);
   try {
     for await (const chunk of (await open(file)).setEncoding('utf8')) {
-      for (const line of lines.add(chunk)) reader.line(withoutMark(line));
+      if (reader.isDocument) {
+        reader.more(lines.rest + chunk);
+        lines.rest = '';
+      } else for (const line of lines.add(chunk)) reader.line(withoutMark(line));
+      if (reader.isRefused) return reader.end();
       checkLength(Math.max(lines.rest.length, reader.isDocument ? size : 0));
       // A binary file may have no line end, so it is refused without waiting for one.
       if (lines.rest !== '' && chunk.startsWith('\0\0')) break;

@@ -1,11 +1,12 @@
 /** Detects the meaning of a text trace's columns from its first lines. */
 import { linesOf } from '../../language/table/lines.js';
-import { keyOf, type Layout, layoutOf } from '../../language/table/table.js';
+import { keyOf, type Layout, layoutOf, unitIn } from '../../language/table/table.js';
+import { TIME_TITLES } from '../../language/table/titles.js';
 import { BrokenTrace, type Format, shown } from './requests.js';
 
 /** The header names for each role, in lower case and without separators. If several match, the earlier name is used. */
 const NAMES = {
-  time: ['time', 'timestamp', 'ts', 'clocktime', 'optime', 'realtime'],
+  time: [...TIME_TITLES, 'clocktime', 'optime', 'realtime'],
   key: ['key', 'anonymizedkey', 'cachekey', 'objid', 'objectid', 'object', 'obj', 'lbn', 'url', 'path', 'id'],
   size: ['size', 'objsize', 'objectsize', 'valuesize', 'sizebytes', 'bytes'],
   operation: ['operation', 'op', 'command', 'method'],
@@ -69,11 +70,12 @@ export function traceLayoutOf(head: string, stated: Stated, hint: string): Trace
 
 /** Whether a row has words where numbers belong. */
 const hasWords = (fields: readonly string[], { time = [], size = [] }: Columns = {}): boolean =>
-  [...time, ...size].some((column) => /^[a-z]/i.test(fields[column - 1] ?? ''));
+  [...time, ...size].some((column) => /^@?[a-z]/i.test(fields[column - 1] ?? ''));
 
 /** The columns of a header; `undefined` if the fields are not a header. */
 function named(fields: readonly string[]): Columns | undefined {
-  const names = fields.map(keyOf);
+  // A size may state its unit. The unit of a time is not read from its title, so such a title is not recognised.
+  const names = fields.map((field) => keyOf(unitIn(field).unit?.endsWith('B') ? unitIn(field).bare : field));
   if (names.some((name) => /^\d/.test(name))) return undefined;
   const columns: Partial<Record<Role, number[]>> = {};
   for (const role of ROLES) {

@@ -2,7 +2,7 @@
 import { SECOND } from '../../kernel/time.js';
 import { Lines } from '../../language/table/lines.js';
 import { numberOf } from '../../language/table/numbers.js';
-import { checkWidth, type Fields, Rows } from '../../language/table/table.js';
+import { checkWidth, type Fields, Rows, unitIn } from '../../language/table/table.js';
 import { secondsOf } from '../../language/table/times.js';
 import type { Columns, TraceLayout } from './columns.js';
 import type { KeyNumbers } from './key-numbers.js';
@@ -41,6 +41,8 @@ export class TextParser implements Parser {
   done = 0;
   private readonly lines = new Lines();
   private readonly rows: Rows;
+  /** For each column whose title states a unit, the value of that unit. */
+  private readonly scales: readonly (number | undefined)[];
 
   constructor(
     private readonly layout: TraceLayout,
@@ -49,6 +51,7 @@ export class TextParser implements Parser {
     this.format = layout.format;
     this.columns = layout.columns;
     this.rows = new Rows(layout);
+    this.scales = layout.titles?.map((title) => unitIn(title).scale) ?? [];
   }
 
   *add(bytes: Uint8Array, into: Requests): Generator<Requests> {
@@ -100,12 +103,20 @@ export class TextParser implements Parser {
     }
     if (size !== undefined) {
       let sum = 0;
-      for (const column of size)
-        sum += this.whole(fields, column, 'a size in bytes', into.operations[i] === DELETE);
+      for (const column of size) sum += this.bytes(fields, column, into.operations[i] === DELETE);
       into.sizes[i] = sum;
     }
     if (ttl !== undefined) into.ttls[i] = this.whole(fields, ttl[0]!, 'a TTL in seconds', true);
     into.length++;
+  }
+
+  private bytes(fields: Fields, column: number, isOptional: boolean): number {
+    const scale = this.scales[column - 1];
+    if (scale === undefined || fields[column - 1] === '')
+      return this.whole(fields, column, 'a size in bytes', isOptional);
+    const bytes = Math.round(scale * numberOf(fields[column - 1]!, this.layout.mark));
+    if (Number.isSafeInteger(bytes) && bytes >= 0) return bytes;
+    throw broken(fields, column, 'a size');
   }
 
   private whole(fields: Fields, column: number, what: string, isOptional: boolean): number {

@@ -49,7 +49,8 @@ export function csvReader(layout: Layout, reader: Required<Reader<Row>>): Reader
       if (fields === undefined) return;
       if (isTotalRow(fields)) throw new Error('the row is a total, so it is left out');
       checkWidth(fields, Math.max(width, Math.min(fields.length, titles.length)));
-      reader.add(rowOf((title) => fields[columnOf(title) ?? -1], mark));
+      // A name is the same with a no-break space, or with its accents as separate characters.
+      reader.add(rowOf((title) => fields[columnOf(title) ?? -1]?.normalize('NFKC'), mark));
     },
     end() {
       reader.end();

@@ -28,12 +28,6 @@ type Thread = readonly Sample[];
 
 const endOf = ({ start, elapsed }: Sample): number => start + elapsed;
 
-/** JMeter writes only whole numbers, so a spreadsheet's `1.200` and `1,200` both mean 1200. */
-function wholeIn(row: Row, title: string): number {
-  const text = row.text(title) ?? '';
-  return /^[1-9]\d{0,2}([.,]\d{3})+$/.test(text) ? Number(text.replace(/\D/g, '')) : row.number(title);
-}
-
 /** Whether a Transaction Controller wrote the row. Its message may be empty or not saved, but it never has data. */
 export const isTotal = (row: Row): boolean =>
   row.text('responsemessage')
@@ -68,18 +62,18 @@ export class Samples {
     const sample: Sample = {
       label: this.labels.get(label) ?? put(this.labels, label, label),
       start: Math.round(1000 * row.seconds('timestamp')),
-      elapsed: wholeIn(row, 'elapsed'),
-      idle: wholeIn(row, 'idletime') || 0,
+      elapsed: row.number('elapsed'),
+      idle: row.number('idletime') || 0,
       isTotal: isTotal(row),
       isFailed: hasFailed(success ?? row.text('responsecode') ?? 'ok'),
-      sent: wholeIn(row, 'sentbytes'),
-      received: wholeIn(row, 'bytes'),
+      sent: row.number('sentbytes'),
+      received: row.number('bytes'),
     };
     if (!(sample.elapsed >= 0 && sample.elapsed < Infinity))
       throw new Error('the elapsed time is negative or not a number');
     if (row.number('samplecount') > 1) throw new Error('the row is the sum of several samples');
     const name = row.text('threadname') ? `${row.text('hostname')} ${row.text('threadname')}` : '';
-    this.allThreads = Math.max(this.allThreads, wholeIn(row, 'allthreads') || 0);
+    this.allThreads = Math.max(this.allThreads, row.number('allthreads') || 0);
     this.count++;
     if (isInRequest || isSubResult(sample, this.threads.get(name)?.at(-1))) this.subResults++;
     else if (!row.text('responsemessage')?.includes('in transaction : 0,'))

@@ -26,7 +26,8 @@ export const jmeterCsv: Format<string> = {
     return titles !== undefined || isSample(first);
   },
   start(file, found, head) {
-    const layout = layoutIn(head, hasHeader);
+    // JMeter writes only whole numbers, so a spreadsheet's `1.200` and `1,200` both mean 1200.
+    const layout = { ...layoutIn(head, hasHeader), mark: 'none' } as const;
     const samples = new Samples(file, found);
     if (layout.titles !== undefined) return csvReader(layout, samples);
     const { first } = layout;

@@ -1,30 +1,20 @@
 /** Reads a CSV file with one request in each row. The header names the columns and their units, as in `latency_ms`. */
 import { listed } from '../../kernel/text.js';
-import { MILLISECOND, SECOND } from '../../kernel/time.js';
-import { keyOf, unitIn } from '../../language/table/table.js';
+import { MILLISECOND } from '../../kernel/time.js';
+import { unitIn } from '../../language/table/table.js';
+import { isTitled, REQUEST_TITLES } from '../../language/table/titles.js';
 import type { Format } from '../found.js';
 import { SizeCounts } from '../sizes.js';
 import { csvReader, layoutIn } from './csv.js';
 import { arrivalsOf, Latencies, unsteady } from './latencies.js';
 
-/** The names of the columns, in order of preference. */
-const LATENCY = ['elapsed', 'latency', 'duration', 'responsetime'];
-const START = ['due', 'planned', 'intended', 'sent', 'start', 'timestamp', 'time'];
-const STATUS = ['success', 'status', 'statuscode', 'responsecode', 'code'];
-const SENT = ['request(?:size|bytes|length)', 'sentbytes'];
-const RECEIVED = ['response(?:size|bytes|length)', 'receivedbytes', 'bytes'];
-const UNITS: Readonly<Record<string, number>> = { ns: 1, us: 1000, ms: MILLISECOND, s: SECOND };
-
-function columnOf(titles: readonly string[], names: readonly string[]) {
-  for (const name of names)
-    for (const title of titles) {
-      const { bare, unit } = unitIn(title);
-      if (new RegExp(`^${name}$`).test(keyOf(bare))) return { title, unit: UNITS[unit ?? ''] };
-    }
-  return undefined;
+function columnOf(titles: readonly string[], patterns: readonly string[]) {
+  const [title] = patterns.flatMap((pattern) => titles.filter((each) => isTitled(each, pattern)));
+  return title === undefined ? undefined : { title, unit: unitIn(title).scale };
 }
 
-const layoutFor = (head: string) => layoutIn(head, (titles) => columnOf(titles, LATENCY) !== undefined);
+const layoutFor = (head: string) =>
+  layoutIn(head, (titles) => columnOf(titles, REQUEST_TITLES.latency) !== undefined);
 
 export const hasFailed = (status: string): boolean =>
   !/^(([123]\d\d|1)([.,]0+)?|ok|success|true)$/i.test(status);
@@ -35,7 +25,7 @@ export const requestsCsv: Format<string> = {
   start(file, found, head) {
     const layout = layoutFor(head);
     const titles = layout.titles!;
-    const columns = [LATENCY, START, STATUS, SENT, RECEIVED].map((names) => columnOf(titles, names));
+    const columns = Object.values(REQUEST_TITLES).map((names) => columnOf(titles, names));
     const [latency, start, status, sent, received] = columns;
     const latencies = new Latencies();
     const requestSizes = new SizeCounts();
@@ -51,8 +41,8 @@ export const requestsCsv: Format<string> = {
         if (time !== undefined) starts.push(time);
         if (isFailed) failed++;
         else {
-          requestSizes.add(sent && row.number(sent.title));
-          responseSizes.add(received && row.number(received.title));
+          requestSizes.add(sent && Math.round(row.number(sent.title) * (sent.unit ?? 1)));
+          responseSizes.add(received && Math.round(row.number(received.title) * (received.unit ?? 1)));
         }
       },
       end() {

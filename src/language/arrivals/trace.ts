@@ -13,7 +13,7 @@ export interface Trace {
   readonly at: readonly Instant[];
 }
 
-const TIME_TITLE = /^(time|date|start)|(^|_)at$/;
+const TIME_TITLE = /^@?(time|date|start|ts$)|(^|_)at$/;
 
 export const trace: ArrivalProcess<Trace> = {
   name: 'trace',

@@ -1,7 +1,7 @@
 /** Lognormal: exp of a normal variate with mean `mu` and standard deviation `sigma`. Fits most latencies. */
 import { invariant } from '../../kernel/invariant.js';
 import { exp, expm1, log, log1p, normalCdf, normalQuantile } from '../../kernel/math.js';
-import { quantileNamed } from '../../kernel/text.js';
+import { quantileHint, quantileNamed } from '../../kernel/text.js';
 import { andThen, type Call, readArguments } from '../arguments.js';
 import { fail, ok, show } from '../expression.js';
 import type { Read } from '../problem.js';
@@ -46,6 +46,8 @@ export const lognormal: DistributionKeyword<Lognormal> = {
 /** Reads any two percentiles. If the call names fewer, it lacks p50 or p99. */
 function readPercentiles(call: Call, kind: ReadKind): Read<Lognormal> {
   const named = call.args.flatMap(({ name = '' }) => (quantileNamed(name) === undefined ? [] : [name]));
+  const tiny = named.find(quantileHint);
+  if (tiny !== undefined) return fail(call, 'percentiles of at least 1', tiny, quantileHint(tiny));
   if (new Set(named).size > 2) return fail(call, `two percentiles, as in ${EXAMPLE}`, show(call));
   const [low = '', high = ''] = [...new Set([...named, 'p50', 'p99'])]
     .slice(0, 2)

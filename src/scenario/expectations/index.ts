@@ -4,7 +4,7 @@ import { type Evaluation, evaluation } from '../../analysis/check/evaluation.js'
 import { evaluateWithFinalReads } from '../../analysis/check/final-reads.js';
 import { WHOLE_SYSTEM } from '../../analysis/cost.js';
 import { formatQuantile } from '../../analysis/format.js';
-import { inPercent, quantileNamed } from '../../kernel/text.js';
+import { quantileHint, quantileNamed } from '../../kernel/text.js';
 import { UsageError } from '../../kernel/thrown.js';
 import { andThen } from '../../language/arguments.js';
 import {
@@ -128,13 +128,9 @@ function readTokens(
     const call = isAlone ? ({ kind: 'call', name: written, args: [], offset: head.offset } as const) : head;
     if (call.kind !== 'call') return unknownName(call, written, own);
     const quantile = quantileNamed(call.name);
-    if (quantile !== undefined && quantile < 0.01 && tokens.some(({ text }) => /^<=?$/.test(text)))
-      return fail(
-        call,
-        'a percentile of at least 1 in an upper bound',
-        call.name,
-        `the number is in percent, so write p${inPercent(inPercent(quantile))} for the quantile ${inPercent(quantile)}`,
-      );
+    const hint = quantileHint(call.name);
+    if (hint !== undefined && tokens.some(({ text }) => /^<=?$/.test(text)))
+      return fail(call, 'a percentile of at least 1 in an upper bound', call.name, hint);
     if (isOfSeries(call))
       return andThen(
         readSeries(

@@ -10,9 +10,10 @@ export function readCallee(args: string, groups: Groups): Read<Callee> {
   const dot = args.indexOf('.');
   const group = dot < 0 ? args : args.slice(0, dot);
   const f = dot < 0 ? undefined : args.slice(dot + 1);
-  const known = namesOf(groups, 'nodes');
-  if (!known.includes(group))
+  if (groups.get(group)?.kind !== 'nodes') {
+    const known = namesOf(groups, 'nodes');
     return fail({ offset: 0 }, `a node group: ${oneOf(known)}`, group || 'nothing', didYouMean(group, known));
+  }
   if (f !== undefined && !NAME.test(f))
     return fail({ offset: dot + 1 }, `an operation, as in ${group}.write`, f === '' ? 'nothing' : f);
   const operations = groups.get(group)?.operations;

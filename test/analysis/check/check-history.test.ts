@@ -38,6 +38,8 @@ describe('histories given as text, for each object type', () => {
       edn(
         ':process 0, :type :invoke, :f :cas, :value [0 5]',
         ':process 0, :type :fail, :f :cas, :value [0 5]',
+        ':process 0, :type :invoke, :f :cas, :value [0 6]',
+        ':process 0, :type :ok, :f :cas, :value [0 6]',
       ),
     ],
     [
@@ -330,7 +332,7 @@ describe('the details of a verdict', () => {
     expect(
       verdictOf(edn(':process 0 :type :ok :f :cas :value 5'), { model: 'cas-register' }),
     ).toMatchInlineSnapshot(
-      `"event 0: expected cas to have a value [expected, new], found [5,5] (use --keyed if the values are [key, value] pairs, or choose another model)"`,
+      `"event 0: expected cas to have a value [expected, new], found 5 (use --keyed if the values are [key, value] pairs, or choose another model)"`,
     );
     expect(verdictOf('', { model: 'regsiter' })).toMatchInlineSnapshot(
       `"expected one of the models register, cas-register, multi-register, kv, mutex, set, queue, unordered-queue, list-append, stack, counter, write-once-register, found regsiter"`,
@@ -339,7 +341,7 @@ describe('the details of a verdict', () => {
 
   it('checks nothing in an empty text', () => {
     expect(checkHistory('', { model: 'register' })).toMatchObject({
-      result: { verdict: 'pass', checked: 0 },
+      result: { verdict: 'inconclusive', checked: 0 },
     });
   });
 

@@ -126,7 +126,7 @@ test('a session guarantee can also be checked on a history', () => {
     failure: { window: [{ id: 0 }, { id: 1 }] },
   });
   expect(check('monotonic-reads')).toMatchObject({
-    status: 0,
+    status: 2,
     stdout: expect.stringContaining('no session performed operations to which monotonic-reads applies'),
   });
 });

@@ -72,6 +72,12 @@ test('operations, TTLs and fractional seconds are parsed', () => {
   });
 });
 
+test('a title may state the unit of the sizes, and may begin with @', () => {
+  const text = '@timestamp;key;Size (KB)\n3;a;1,5\n4;b;2\n';
+  expect(read(cut(text, 9))).toMatchObject({ times: [3, 4], sizes: [1500, 2000] });
+  expect(read(cut(text, 9), { columns: { key: [2], size: [3] } }).sizes).toEqual([1500, 2000]);
+});
+
 test('plain keys are whole lines', () => {
   expect(pattern(read(cut('GET /a\nGET /b,c\n\n#tag\nGET /a', 3)).keys)).toEqual([0, 1, 2, 0]);
   expect(pattern(read(cut('1,a\n2,a\n1,a\n', 3), { format: 'keys' }).keys)).toEqual([0, 1, 0]);

@@ -4,11 +4,11 @@
  */
 import { formatCount } from '../../format.js';
 import type { Json, Operation } from '../../history/history.js';
-import { OBJECT_NAMES } from '../../history/object-names.js';
+import { isObjectName, OBJECT_NAMES } from '../../history/object-names.js';
 import type { HistoryProblem } from '../../history/problem.js';
 import { specificationOf } from '../objects/index.js';
 import type { Specification } from '../objects/specification.js';
-import { isList, showJson } from '../objects/value.js';
+import { isList, sameJson, showJson } from '../objects/value.js';
 
 export function misfits(spec: Specification, operations: readonly Operation[]): HistoryProblem[] {
   const unsupported = operations.filter(({ f }) => !spec.functions.includes(f));
@@ -30,7 +30,24 @@ export function misfits(spec: Specification, operations: readonly Operation[]): 
       },
     ];
   }
-  return oneOfEach(malformed(operations, (each) => spec.malformed?.(each), 'model'));
+  return oneOfEach([
+    ...malformed(operations, (each) => spec.malformed?.(each), 'model'),
+    ...(isObjectName(spec.name) ? operations.flatMap(refusalAsSuccess) : []),
+  ]);
+}
+
+/** A client library answers a refused attempt with `false`, but `ok` says that the operation took effect. */
+function refusalAsSuccess({ f, output, start }: Operation): HistoryProblem[] {
+  if (output !== false || !['cas', 'acquire', 'release'].includes(f)) return [];
+  const hint = 'ok means that it took effect';
+  return [
+    {
+      index: start,
+      expected: `a refused ${f} to have the type fail`,
+      received: 'ok with the value false',
+      hint,
+    },
+  ];
 }
 
 /** Reports operations whose values are invalid for a model or a checker. */
@@ -43,8 +60,14 @@ export const malformed = (
     const wanted = expectedFormOf(operation);
     if (wanted === undefined) return [];
     const { f, start, input, output } = operation;
-    const hint = `use --keyed if the values are [key, value] pairs, or choose another ${subject}`;
-    return [{ index: start, expected: `${f} to have ${wanted}`, received: showJson([input, output]), hint }];
+    const value = output ?? input;
+    const isEchoed = input === null || sameJson(input, value);
+    const received = isEchoed ? showJson(value) : `${showJson(input)} with the result ${showJson(output)}`;
+    const hint =
+      typeof value === 'string' && /^-?\d+(\.\d+)?$/.test(value)
+        ? 'write numbers without quotes'
+        : `use --keyed if the values are [key, value] pairs, or choose another ${subject}`;
+    return [{ index: start, expected: `${f} to have ${wanted}`, received, hint }];
   });
 
 /** Keeps only the first of several problems with the same `expected` text, and adds their count to it. */

@@ -10,8 +10,9 @@ import { pairOperations } from '../../history/pair.js';
 import { type Pair, pairEvents } from '../../history/pair-events.js';
 import { type HistoryProblem, PROBLEMS_MAX } from '../../history/problem.js';
 import type { CountingSummary } from '../../results/check-result.js';
-import { isKeyed } from '../check-history/keyed.js';
+import { isKeyed, overlookedKeys } from '../check-history/keyed.js';
 import { malformed, oneOfEach } from '../check-history/misfits.js';
+import { accessesOf, withMixedTypes } from '../check-history/mixed-types.js';
 import type { Rejected } from '../check-history.js';
 import { type CountingOptions, type CountingResult, checkCounting, countingCheckerOf } from '../counting.js';
 import { recordedFaults } from '../recorded-faults.js';
@@ -31,6 +32,15 @@ export type CheckedCountingHistory =
       readonly notes: readonly string[];
     };
 
+const OF_ONE_OBJECT: readonly CountingCheckerName[] = [
+  'queue',
+  'total-queue',
+  'set',
+  'set-full',
+  'counter',
+  'pn-counter',
+];
+
 export function checkCountingHistory(
   history: HistoryText,
   name: CountingCheckerName,
@@ -41,23 +51,31 @@ export function checkCountingHistory(
     keyed,
     failed: 'observed',
   });
-  const all = [...history.problems, ...oneOfEach([...problems, ...misfits(name, operations)])];
+  // Transactions name their own keys, and the messages of a broker need not have one.
+  const mayHaveKeys = !keyed && options.keyed !== false && OF_ONE_OBJECT.includes(name);
+  const all = [
+    ...history.problems,
+    ...oneOfEach([...problems, ...misfits(name, operations)]),
+    ...(mayHaveKeys ? overlookedKeys(history) : []),
+  ];
   if (all.length > 0) return { kind: 'rejected', problems: all.slice(0, PROBLEMS_MAX) };
   const functions = COUNTING_FUNCTIONS[name];
-  const known = operations.filter(({ f }) => functions.includes(f)).length;
+  const known = operations.filter(({ f }) => functions.includes(f));
   const summary = {
     ...counts,
     operations: operations.length,
     keyed,
-    others: operations.length - known,
+    others: operations.length - known.length,
   };
+  const result = checkCounting(operations, name, {
+    ...options,
+    faults: recordedFaults(history.events),
+    fieldOf: fieldsIn(history),
+  });
   return {
     kind: 'checked',
-    result: checkCounting(operations, name, {
-      ...options,
-      faults: recordedFaults(history.events),
-      fieldOf: fieldsIn(history),
-    }),
+    // A log has offsets beside its values, and its polls name every key as a string.
+    result: name === 'kafka' ? result : withMixedTypes(result, accessesOf(known)),
     summary,
     notes: [...history.notes, ...notes],
   };

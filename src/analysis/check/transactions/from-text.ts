@@ -3,7 +3,9 @@ import type { HistoryText } from '../../history/event-fields.js';
 import { findClients } from '../../history/pair-events.js';
 import { pairTransactions, type Transaction } from '../../history/transaction.js';
 import { oneOfEach } from '../check-history/misfits.js';
-import { NOTHING_WRITTEN, type Rejected } from '../check-history.js';
+import { accessesIn, withMixedTypes } from '../check-history/mixed-types.js';
+import { NOTHING_WRITTEN } from '../check-history/vacuous.js';
+import type { Rejected } from '../check-history.js';
 import type { TransactionOptions, TransactionResult } from '../transactions.js';
 import { checkByLevels } from './implied.js';
 
@@ -49,7 +51,7 @@ export function checkTransactionHistory(
   const isEmpty = !isWritten && evaluated.verdict !== 'fail';
   const result = isEmpty
     ? { ...evaluated, verdict: 'inconclusive' as const, reason: NOTHING_WRITTEN }
-    : evaluated;
+    : withMixedTypes(evaluated, accessesIn(transactions));
   const first = isKnown
     ? []
     : ['the initial state of the store is unknown, so values that were never written may be initial values'];

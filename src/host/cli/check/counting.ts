@@ -6,6 +6,7 @@ import {
   checkCountingHistory,
 } from '../../../analysis/check/counting/from-text.js';
 import { mapWithVerdict } from '../../../analysis/check/counting.js';
+import { formatCount } from '../../../analysis/format.js';
 import type { CountingCheckerName } from '../../../analysis/history/counting-names.js';
 import type { HistoryText } from '../../../analysis/history/event-fields.js';
 import { parseQuantity } from '../../../language/quantity.js';
@@ -33,7 +34,11 @@ export function checkCountingOf(
       ...(accounts !== undefined && { accounts: accounts.split(/[,\s]+/).filter((each) => each !== '') }),
     }),
   );
-  const { verdict, reason, checked, map, failures } = result;
+  const { checked, map, failures } = result;
+  // `valid?` keeps the answer of Jepsen, which accepts such a history.
+  const isEmpty = checked === 0 && result.verdict === 'pass';
+  const verdict = isEmpty ? 'inconclusive' : result.verdict;
+  const reason = isEmpty ? 'the history contains nothing to check' : result.reason;
   const { operations, ok, fail, info, others, skippedEvents } = summary;
   const [failure = null, ...otherFailures] = failures;
   const metrics = Object.entries(map).flatMap(metricText);
@@ -54,7 +59,7 @@ export function checkCountingOf(
     text: resultText({
       verdict,
       title: `${file} by ${checker}`,
-      reason: verdict === 'inconclusive' ? reason : undefined,
+      reason,
       shown: [
         ...failures.slice(0, FAILURES_SHOWN).flatMap(failureText),
         ...(failures.length > FAILURES_SHOWN ? ['… and more (see --json)', ''] : []),
@@ -63,11 +68,14 @@ export function checkCountingOf(
       counts: [`${operations} operations: ${ok} ok, ${fail} fail, ${info} info; ${checked} checked`],
       notes: [
         ...notes,
-        ...(others > 0 ? [`${others} operations that ${checker} does not support were ignored`] : []),
+        ...(others > 0
+          ? [
+              `${formatCount(others, 'operation')} that ${checker} does not support ${others === 1 ? 'was' : 'were'} ignored`,
+            ]
+          : []),
         ...(skippedEvents > 0
           ? [`${skippedEvents} events of processes other than clients were skipped`]
           : []),
-        ...(checked === 0 && verdict === 'pass' ? ['the history contains nothing to check'] : []),
       ],
     }),
   };

@@ -60,8 +60,8 @@ export function checkOperationsOf(
       : checkHistoryGuarantee(history, wanted, how),
   );
   const { checked, failure } = result;
-  const { idle, observed } = 'partitions' in result ? {} : result;
-  const isEmpty = checked === 0 && result.verdict === 'pass' && idle === undefined;
+  const { observed } = 'partitions' in result ? {} : result;
+  const isEmpty = checked === 0 && result.verdict === 'pass';
   const verdict = isEmpty ? 'inconclusive' : result.verdict;
   const reason = result.reason ?? (isEmpty ? 'no operation could be checked' : undefined);
   const expectation = guarantee ?? (verdict === 'pass' ? 'linearizable' : undefined);
@@ -93,7 +93,7 @@ export function checkOperationsOf(
       counts: [
         `${operations} operations${summary.keyed ? `, ${keys} keys` : ''}: ${ok} ok, ${fail} fail, ${info} info; ${checked} checked`,
       ],
-      notes: [...summary.notes, ...(idle === undefined ? [] : [idle])],
+      notes: summary.notes,
     }),
   };
 }
