@@ -49,7 +49,7 @@ export const periodText = (
 export const rareText = (episode: TestedEpisode): string =>
   episode.name === 'collapse'
     ? `a queue at ${episode.group} that chance builds up takes the system down for good after about ${roughTime(episode.every_s)}`
-    : `the ${episode.name} at ${episode.group} comes about every ${roughTime(episode.every_s)}${lengthText(episode)}`;
+    : `the ${episode.name} at ${episode.group} ${episode.times ? `hits one request ${episode.times} times in a row` : 'comes'} about every ${roughTime(episode.every_s)}${lengthText(episode)}`;
 
 const lengthText = ({ lasts_s }: TestedEpisode): string =>
   lasts_s === null
@@ -116,7 +116,7 @@ export function whenText({
 }: FollowUp = {}): string | undefined {
   const episode = decidingEpisode({ episodes });
   if (episode)
-    return `with the ${episode.name} at ${episode.group} ${episode.lasts_s === null ? 'after' : 'every'} ${roughTime(episode.every_s)}`;
+    return `with the ${episode.name} at ${episode.group}${episode.times ? ` ${episode.times} times in a row` : ''} ${episode.lasts_s === null ? 'after' : 'every'} ${roughTime(episode.every_s)}`;
   if (longerDay?.isMissed) return 'with a longer day';
   if (leader) return `if the leader is ${placeText(leader)}`;
   if (moved) return `with the fault at ${timeText(moved.to_s)}`;

@@ -43,6 +43,8 @@ export function reasonText(reason: Reason): string {
       return `${reasonFact(reason)}. To see the longest back-off, use --set duration=${reason.needs_s}s`;
     case 'resizing':
       return `${reasonFact(reason)}. Use --set duration=${reason.needs_s}s, or start the group at the size at which it settles`;
+    case 'remaining load':
+      return `${reasonFact(reason)}. Use --set duration=${reason.needs_s}s, or continue: false if later times do not matter`;
     case 'deferred work':
     case 'dormant defect':
     case 'moving sessions':
@@ -94,6 +96,8 @@ export function reasonFact(reason: Reason): string {
       return `the runs end before the size of ${reason.group} has settled: it has ${formatCount(reason.size, 'node')}, and its autoscaler wants ${formatCount(reason.wanted)}`;
     case 'wandering queue':
       return `the queue for the ${reason.resource} of ${reason.group} has not settled after ${secondsText(reason.at_s)}: it wanders around ${formatCount(Math.round(reason.level))}, as it would at exactly 100 % load`;
+    case 'remaining load':
+      return `the runs end before the load does, at ${secondsText(reason.needs_s)}`;
     case 'deferred work':
       return `the runs end before work that is put off for ${secondsText(reason.delay_s)} comes back to ${reason.group}, and that load could break a bound`;
     case 'dormant defect':

@@ -66,6 +66,7 @@ export function briefReason(
   if (main.kind === 'expectation') return shown?.reason?.kind === 'close' ? 'too few runs' : undefined;
   if (main.kind === 'growing backlog') return `the backlog of ${main.backlog.group} grows`;
   if (main.kind === 'drift' || main.kind === 'wandering queue') return `${main.group} has not settled`;
+  if (main.kind === 'remaining load') return 'runs end before the load does';
   if (main.kind === 'deferred work') return 'runs end before deferred work returns';
   if (main.kind === 'near collapse') return 'it may collapse within 30 days';
   if (main.kind === 'rare episode') return `the ${main.name} was not reached`;

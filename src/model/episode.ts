@@ -7,9 +7,14 @@ export interface EpisodeSpec {
   /** A noun phrase, such as `open breaker to db`. All declarations of a group with the same name are one episode. */
   readonly name: string;
   /** Brings the episode about now, so that `occurred` is called. Returns false if that is impossible at present. */
-  force(): boolean;
+  force(times?: number): boolean;
   /** The mean occurrences per ns, if the mechanism can calculate them. */
   rate?(): number;
+  /**
+   * The probability that it comes again for the same request, as a failure does for a retry. `force` then gets the number of
+   * times in a row, and only those are reported with `occurred`.
+   */
+  readonly repeats?: number;
   /** Set if failures bring the episode about. Its rate then follows from `attempted` and `peaked`. */
   readonly threshold?: Threshold;
   /** The time in the file whose expiry the episode is, such as a time to live. No run then needs to last that long. */

@@ -1,7 +1,7 @@
 /** What a run records about the episodes that its mechanisms imply. */
 
 import type { Threshold } from '../../kernel/threshold.js';
-import type { Duration } from '../../kernel/time.js';
+import type { Duration, Instant } from '../../kernel/time.js';
 import type { Histogram } from '../metrics/histogram.js';
 import type { CellKind } from './track.js';
 
@@ -28,6 +28,8 @@ export interface ImpliedEpisode extends Readonly<EpisodeCounts> {
   readonly latencies?: Histogram;
   readonly threshold?: Threshold | undefined;
   readonly timer?: Duration | undefined;
+  /** Set if it may come again for the same request, with the time of the last forced occurrence. */
+  readonly repeats?: { readonly probability: number; readonly latest: Instant };
 }
 
 export const EPISODE_COUNTS: CellKind<EpisodeCounts> = {

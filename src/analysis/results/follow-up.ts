@@ -11,6 +11,7 @@ export const period = record('The times of the runs that the result shows.', {
 const episode = record('Something rare that the design implies, and that runs have forced.', {
   group: text('The node group or client group that has it.'),
   name: text('What happens. It is `collapse` if a queue that chance has built up sustains itself.'),
+  times: count('For the failure of a step: how many attempts of one request fail in a row.').optional(),
   every_s: number('The mean time between two occurrences.'),
   lasts_s: numberOrNull('How long it lasts, or null if the system does not recover.'),
   isDeciding: mark('Present if an expectation is missed because of it. The shown runs then have it.'),

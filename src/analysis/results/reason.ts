@@ -67,6 +67,9 @@ export const reason = z
         at_s: number('The end of the continuation.'),
       },
     ),
+    worded('remaining load', 'The runs end before a trace or a profile of the load does.', {
+      needs_s: number('The duration that each run would need.'),
+    }),
     worded(
       'deferred work',
       'The runs end before work that a timer has put off comes back, and it could break a bound.',

@@ -3,6 +3,7 @@
 import { type Suite, uncheckedSuite } from '../../../reports/pages/ci/suite.js';
 import type { Verdict } from '../../analysis/verdict.js';
 import type { Runner } from '../../experiment/run/runs.js';
+import { receiveSignals } from '../executors/interrupts.js';
 import { beginCi, type CiOptions, reportToCi, UNFINISHED } from './ci.js';
 import { EXIT } from './exit.js';
 import { exitUnlessInterrupted, type RunnerOptions, withRunner } from './runner.js';
@@ -42,6 +43,7 @@ export const eachFile = (
       files.map((file, i) => outcomes.get(i)?.suite ?? uncheckedSuite(file, mistakes.get(i) ?? UNFINISHED)),
       options,
     );
+    await receiveSignals();
     const code = exitUnlessInterrupted(...files.map((_, i) => outcomes.get(i)?.verdict ?? 'inconclusive'));
     return mistakes.size > 0 && code !== EXIT.interrupted ? EXIT.usage : code;
   });

@@ -20,6 +20,11 @@ let ready: { readonly context: Context; readonly sigaction: Sigaction | undefine
  */
 export async function readyToInterrupt(): Promise<void> {
   ready ??= { context: createContext(), sigaction: loadSigaction() };
+  await receiveSignals();
+}
+
+/** Calls the handlers of the signals that have arrived during synchronous work. */
+export async function receiveSignals(): Promise<void> {
   // The first turn may end without a poll, if it began during one.
   await setImmediate();
   await setImmediate();

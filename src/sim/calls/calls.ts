@@ -172,6 +172,20 @@ export class Calls implements Engine {
     return attempt === undefined || attempt.operation.edge.caller !== caller ? undefined : attempt;
   }
 
+  /**
+   * A number that a request shares with all its retries. Below a caller without idempotency keys, each attempt has other
+   * seeds, so the operation of that caller stands for it.
+   */
+  retriedAs({ id, operationSeed }: Request): number {
+    let operation = this.waiting.find(id)?.operation;
+    let seed = operation?.outgoing.operationSeed ?? operationSeed;
+    while (operation?.outgoing.parent !== undefined) {
+      operation = this.waiting.find(operation.outgoing.parent)?.operation;
+      if (operation?.policy.idempotencyKeys === false) seed = operation.outgoing.operationSeed;
+    }
+    return seed;
+  }
+
   /** Remembers that a call on behalf of a request has failed. */
   noteFailure(parent: number | undefined, flow: Operation['flow'], f: string): void {
     if (parent === undefined || flow === undefined) return;

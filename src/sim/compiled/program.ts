@@ -7,6 +7,7 @@ import type { Distribution } from '../../language/distributions/index.js';
 import type { Callee, Relayed } from '../../model/index.js';
 import { type Branches, branchesOf } from '../steps/branches.js';
 import { handlerFor, type OperationSteps } from '../steps/compile.js';
+import { type Failures, failuresOf } from '../steps/failures.js';
 import { keywordOf } from '../steps/keywords.js';
 import { allSteps } from '../steps/parts.js';
 import type { Step } from '../steps/step.js';
@@ -89,7 +90,9 @@ export class Instruction {
   branches: readonly (() => Instruction['targets'])[] = NONE;
   /** `choose`: the choice among the ways. */
   choice: Branches | undefined = undefined;
-  /** `again`: the number of rounds. `end`: the share of requests. */
+  /** `end`: decides by the uniform number. */
+  failures: Failures | undefined = undefined;
+  /** `again`: the number of rounds. */
   amounts: readonly number[] = NONE;
   /** `end`: the response, or `undefined` for a success. */
   failure: Relayed | undefined = undefined;
@@ -227,8 +230,11 @@ export class Program {
         };
       }
       case 'fail': {
-        const draws = step.share === 1 ? undefined : new ReadAhead(stream);
-        return plain('end', { draws, amounts: [step.share], failure: failure('internal error') });
+        const chance = step.share < 1 && {
+          draws: new ReadAhead(stream),
+          failures: failuresOf(tier.world.episodes, node.group.name, name, step.share),
+        };
+        return plain('end', { ...chance, failure: failure('internal error') });
       }
       case 'respond':
         return plain('end', { failure: step.ok ? undefined : { ok: false, status: 'no', error: 'no' } });

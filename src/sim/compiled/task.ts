@@ -133,7 +133,7 @@ export class Task extends Job implements Caller {
         if (last === MISSING) this.resumeAt = step.targets[0];
         return;
       case 'end':
-        if (step.draws !== undefined && step.draws.take() >= step.amounts[0]!) return;
+        if (step.draws !== undefined && !step.failures!.hits(step.draws.take())) return;
         if (step.failure !== undefined) this.failWith(step.failure);
         this.resumeAt = undefined;
         return;

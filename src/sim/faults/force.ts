@@ -10,6 +10,7 @@ import { hitsNodes, ids, type OnNodes } from './hits-nodes.js';
 export interface Force extends OnNodes {
   readonly kind: 'force';
   readonly episode: string;
+  readonly times?: number | undefined;
 }
 
 export const force = hitsNodes<Force>({
@@ -24,21 +25,29 @@ export const force = hitsNodes<Force>({
       expected: 'the name of an episode',
       doc: 'The name of the episode, as a result prints it.',
     },
+    times: {
+      kind: 'count',
+      min: 2,
+      optional: true,
+      doc: 'For the failure of a fail step: how many attempts of the same request fail in a row.',
+    },
   },
-  read: ({ episode }, nodes) =>
-    episode === undefined ? undefined : { kind: 'force', nodes, episode: episode as string },
-  print: ({ episode }) => ({ episode }),
+  read: ({ episode, times }, nodes) =>
+    episode === undefined
+      ? undefined
+      : { kind: 'force', nodes, episode: episode as string, times: times as number | undefined },
+  print: ({ episode, times }) => ({ episode, ...(times && { times }) }),
   instant: true,
   hitsClients: true,
   canHit: ({ mode }) => mode !== 'down',
-  hit(world, nodes, { episode }, draw) {
+  hit(world, nodes, { episode, times }, draw) {
     const order = [...nodes];
     shuffleFront(order, order.length, draw);
     const forced: Node[] = [];
     for (const node of order) {
       const spec = world.episodes
         .specsAt(node, episode)
-        .find((each) => world.asNode(node, () => each.force()));
+        .find((each) => world.asNode(node, () => each.force(times)));
       if (spec === undefined) continue;
       forced.push(node);
       if (!spec.isJoint) break;

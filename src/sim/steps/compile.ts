@@ -16,6 +16,7 @@ export interface StepsPort extends Pick<OnNode, 'paramsOf' | 'spawn' | 'pushTo'>
   readonly draw: (distribution: Distribution, purpose: string) => Draw;
   readonly uniform: (purpose: string) => () => number;
   readonly choice: (step: string, shares: readonly number[]) => ReturnType<OnNode['choice']>;
+  readonly failures: (step: string, share: number) => ReturnType<OnNode['failures']>;
   readonly members: (group: string) => readonly NodeId[];
   readonly exit: OnNode['exit'];
   readonly stateOf: (task: BackgroundTask) => unknown;
@@ -116,6 +117,7 @@ function onNode({ kind }: Step, program: Program, instruction: Instruction | und
       port.draw(distribution, purpose === undefined ? name : `${name}/${purpose}`),
     uniform: port.uniform(name),
     choice: (shares) => port.choice(name, shares),
+    failures: (share) => port.failures(name, share),
     members: port.members,
     paramsOf: port.paramsOf,
     spawn: port.spawn,

@@ -25,11 +25,12 @@ export const fails: StepKeyword<Fail> = {
     demand.ignores('the errors of the step fail'),
     demand.oneOf([[share, demand.fail]]),
   ],
-  compile:
-    ({ share }, node) =>
-    (execution) => {
-      if (share === 1 || node.uniform() < share)
+  compile({ share }, node) {
+    const failures = share === 1 ? undefined : node.failures(share);
+    return (execution) => {
+      if (failures === undefined || failures.hits(node.uniform(), execution.request))
         execution.response = { ok: false, status: 'failed', error: 'internal error' };
       return undefined;
-    },
+    };
+  },
 };

@@ -145,6 +145,8 @@ export interface OnNode {
   readonly uniform: () => number;
   /** The step's choice among branches with these shares, which is the same on every node. */
   choice(shares: readonly number[]): { choose(operationSeed: number, purpose: number): number };
+  /** Decides by a uniform number whether an attempt is among this share of failures, and counts them as an episode. */
+  failures(share: number): { hits(draw: number, request: Request): boolean };
   members(group: string): readonly NodeId[];
   /** The parameters of a node group, as its first node sees them. They exist once the run has started. */
   paramsOf(group: string): unknown;

@@ -8,7 +8,7 @@ import {
 } from '../../analysis/record/implied-episodes.js';
 import { type Timeline, Track } from '../../analysis/record/track.js';
 import { put, sumOf } from '../../kernel/collect.js';
-import type { Duration } from '../../kernel/time.js';
+import type { Duration, Instant } from '../../kernel/time.js';
 import type { DeclareEpisode, Episode, EpisodeSpec } from '../../model/episode.js';
 import type { NodeId } from '../../model/message.js';
 
@@ -30,6 +30,7 @@ interface Declared {
 class EpisodeRecorder extends Track<EpisodeCounts> implements Episode {
   readonly byNode = new Map<NodeId | undefined, Declared>();
   private readonly lasting: Period[] = [];
+  private latest: Instant = 0;
 
   constructor(
     timeline: Timeline,
@@ -41,6 +42,7 @@ class EpisodeRecorder extends Track<EpisodeCounts> implements Episode {
 
   occurred(lasts: Duration = this.first.threshold?.lasts ?? 0): void {
     const { now } = this.clock;
+    this.latest = now;
     if (lasts > 0) this.lasting.push({ from: now, to: now + lasts });
     else this.at(now).seen++;
   }
@@ -69,7 +71,7 @@ class EpisodeRecorder extends Track<EpisodeCounts> implements Episode {
   }
 
   read(period: Period): ImpliedEpisode {
-    const { name, threshold, timer = threshold?.lasts } = this.first;
+    const { name, threshold, repeats, timer = threshold?.lasts } = this.first;
     const counts = this.total(period);
     const specs = this.current().flatMap((each) => each.specs);
     const shareIn = ({ from, to }: Period) =>
@@ -81,6 +83,7 @@ class EpisodeRecorder extends Track<EpisodeCounts> implements Episode {
       units: specs.length,
       threshold,
       timer,
+      ...(repeats !== undefined && { repeats: { probability: repeats, latest: this.latest } }),
       longest: this.lasting.reduce((most, { from, to }) => Math.max(most, to - from), 0),
       seen: counts.seen + sumOf(this.lasting, shareIn),
       expected: counts.expected + (period.to - period.from) * sumOf(specs, (each) => each.rate?.() ?? 0),

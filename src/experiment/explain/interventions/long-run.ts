@@ -8,7 +8,7 @@ import type { PlannedScenario } from '../../run/run-plan.js';
 import { withPlan } from '../../run/run-plan.js';
 import { EPISODES } from '../../verdict/constants.js';
 import { isWeighted, overLongRun, strainOf, weightOf } from '../../verdict/probes/episodes/long-run.js';
-import { episodesIn, isExpected, seenIn } from '../../verdict/probes/episodes/rates.js';
+import { episodesIn, isExpected, repeated, seenIn } from '../../verdict/probes/episodes/rates.js';
 import { outcomeOf } from '../../verdict/reasons.js';
 import type { Trial } from '../../verdict/trials.js';
 import { type Observation, observationOf } from './observation.js';
@@ -28,13 +28,15 @@ export function longRunObservation(calm: Trial, forced: Trial): Observation {
     Observation,
   ];
   const { action } = forced.scenario.plan!.forced!;
-  const episode = episodesIn(calm).find(
+  const single = episodesIn(calm).find(
     ({ group, name }) =>
       action.kind === 'force' &&
       name === action.episode &&
       'group' in action.nodes &&
       group === action.nodes.group,
   );
+  const times = action.kind === 'force' ? action.times : undefined;
+  const episode = single && times ? repeated(single, times) : single;
   const { runs, lost } = forced.evaluator;
   if (episode === undefined || isIdle(runs[0]!.faults.at(-1)!)) return usual;
   // The runs show the time after an episode from which the system does not recover.

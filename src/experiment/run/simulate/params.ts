@@ -14,6 +14,7 @@ import type { Draw, DrawByOperation, ParamSpec, Route } from '../../../model/par
 import type { NodeGroup, ParamSetting } from '../../../scenario/scenario.js';
 import { pushingTo } from '../../../sim/sessions/sessions.js';
 import { branchesOf } from '../../../sim/steps/branches.js';
+import { failuresOf } from '../../../sim/steps/failures.js';
 import { compileSteps } from '../../../sim/steps/index.js';
 import { spawn, stateOfTask } from '../../../sim/world/background.js';
 import { compileDraw, type DrawFactory } from '../../../sim/world/draw.js';
@@ -128,6 +129,8 @@ function bindOperations(
         };
       },
       choice: (step, shares) => branchesOf(world.episodes, own, step, shares),
+      failures: (step, share) =>
+        failuresOf(world.episodes, own, step, share, (request) => world.callers.calls.retriedAs(request)),
       members: (group) => numbers.get(group)!,
       paramsOf: (group) => world.nodes[numbers.get(group)![0]!]!.ctx.params,
       spawn: (process) => spawn(world, world.nodes[id]!, process),

@@ -25,7 +25,15 @@ import {
   type Trial,
   trialOf,
 } from '../trials.js';
-import { calmRuns, forcedRun, hasRecovered, isOfLongRun, seedsIn, staysDown } from './episodes/forcing.js';
+import {
+  calmRuns,
+  forcedRun,
+  hasRecovered,
+  isOfLongRun,
+  mayRepeat,
+  seedsIn,
+  staysDown,
+} from './episodes/forcing.js';
 import { isWeighted, overLongRun, resultIn, strainOf, type Tested } from './episodes/long-run.js';
 import {
   countsIn,
@@ -34,6 +42,7 @@ import {
   lengthOf,
   type Rated,
   rareIn,
+  repeated,
   seenIn,
   unreachedReason,
 } from './episodes/rates.js';
@@ -55,10 +64,28 @@ function* testEpisodes(found: Findings, inquiry: Inquiry): Procedure<Findings> {
   const all: Outcome[] = [];
   for (const episode of isComplete(calm) ? rareIn(calm) : []) {
     const outcome = yield* testEpisode(episode, calm, found, inquiry);
-    if ('measured' in outcome) return outcome;
+    if ('measured' in outcome) return yield* shortestStreak(episode, outcome, calm, found, inquiry);
     all.push(outcome);
   }
   return yield* weighed(all, calm, found, inquiry);
+}
+
+/** A shorter streak comes more often, so the result names the shortest that ends the verdict too. It is found by bisection. */
+function* shortestStreak(
+  episode: Rated,
+  ended: Findings,
+  calm: Trial,
+  found: Findings,
+  inquiry: Inquiry,
+): Procedure<Findings> {
+  let shortest = ended;
+  for (let low = 0, high = episode.streak?.times ?? 1; high - low > 1 && !inquiry.isScreening;) {
+    const times = Math.ceil((low + high) / 2);
+    const outcome = yield* testEpisode(repeated(episode, times), calm, found, inquiry);
+    if ('measured' in outcome) [shortest, high] = [outcome, times];
+    else low = times;
+  }
+  return shortest;
 }
 
 /** Returns the findings if the episode ends the verdict by itself. */
@@ -68,14 +95,17 @@ function* testEpisode(
   found: Findings,
   inquiry: Inquiry,
 ): Procedure<Outcome | Findings> {
-  const { group, name, lasts } = episode;
+  const { group, name, lasts, streak } = episode;
   const { models, isScreening } = inquiry;
-  const isOver = ({ evaluator: { runs } }: Trial) =>
-    runs[0]!.faults.some(isIdle) || seenIn(runs[0]!, episode) >= EPISODES.whole;
+  const isOver = (trial: Trial) => {
+    const run = trial.evaluator.runs[0]!;
+    return run.faults.some(isIdle) || (seenIn(run, episode) >= EPISODES.whole && !mayRepeat(episode, trial));
+  };
   // An episode may start slow work, of which the file states only the typical time.
   const quietAfter = ({ scenario, evaluator: { runs } }: Trial) =>
     (countsIn(runs[0]!, episode)?.longest ?? 0) + GROWTH * slowestWorkOf(scenario);
-  const action = { kind: 'force', nodes: { kind: 'group', group }, episode: name } as const;
+  const times = streak && streak.times > 1 ? streak.times : undefined;
+  const action = { kind: 'force', nodes: { kind: 'group', group }, episode: name, times } as const;
   const pilot = yield* forcedRun(calm, { action, duration: undefined, lasts, isOver, quietAfter }, inquiry);
   const ending = (missed: Trial, tested: Tested, isLasting = false) =>
     missedIn(missed, found, { episodes: [reportOf(tested, { isDeciding: true, isLasting })] });

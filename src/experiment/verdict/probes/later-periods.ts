@@ -239,11 +239,7 @@ function untilLoadEnds(scenario: Scenario, reached: Instant, around: (at: Instan
   const changes = changesOf(scenario).filter((at) => at > reached && at < last);
   return [...ends, ...changes.map((at) => Math.min(around(at), last))]
     .filter((end) => end > reached)
-    .map((end) => ({
-      end,
-      isPrecaution: true,
-      subject: { kind: 'timer', name: 'the rest of the load', at_s: end / SECOND },
-    }));
+    .map((end) => ({ end, reason: { kind: 'remaining load', needs_s: Math.ceil(end / SECOND) } }));
 }
 
 /** The period in which deferred work begins to come back, and a run that is long enough after it to show a drift. */

@@ -170,3 +170,43 @@ test('a client group with rare random arrivals is tested', () => {
   finance: { target: api, arrivals: poisson(3/d), operations: { export: 100% } }`;
   expect(verdictOf(text, WINDOWED).verdict).toBe('fail');
 });
+
+describe('failures in a row of one request', () => {
+  /** Two failures come every 50 s, three every 83 min, and four every 6 days. The pauses add up to 1, 3, 7 and 15 s. */
+  const QUEUE = `
+nodes:
+  jobs: { model: queue, params: { consumers: worker, backoff: 1s, backoffFactor: 2 } }
+  worker: { model: service, params: { threads: 10, operations: [ wait 5ms, fail 1% ] } }
+clients:
+  app: { target: jobs, arrivals: poisson(200/s) }`;
+
+  /** `got` sends no idempotency key, and pauses for 1 s and then for 2 s. */
+  const KEYLESS = `
+nodes:
+  api: { model: service, params: { operations: [ call db ] } }
+  db: { model: service, params: { operations: [ wait 1ms, fail 0.05% ] } }
+clients:
+  app: { target: api, like: got, arrivals: poisson(200/s), operations: { get: 100% } }`;
+
+  test('fail a maximum, and the result names the fewest that do', () => {
+    const { verdict, followUp } = verdictOf(QUEUE, 'lag(worker) < 5s');
+    expect([verdict, followUp.episodes]).toMatchObject(['fail', [{ name: '1% failure', times: 3 }]]);
+    expect(followUp.episodes![0]!.every_s / 5000).toBeCloseTo(1, 0);
+  });
+
+  test.each([
+    ['lag(worker) < 12s', 'fail'],
+    ['lag(worker) < 20s', 'pass'],
+  ])('count as far as they are expected within 30 days: %s is a %s', (bound, verdict) => {
+    expect(verdictOf(QUEUE, bound).verdict).toBe(verdict);
+  });
+
+  test('follow a request through a caller without idempotency keys', () => {
+    expect(verdictOf(KEYLESS, 'max(app) < 2s').followUp.episodes).toMatchObject([{ group: 'db', times: 2 }]);
+  });
+
+  test('are not forced for a bound on the whole run', () => {
+    const { verdict, followUp } = verdictOf(KEYLESS, 'p90(app) < 2s');
+    expect([verdict, followUp.episodes]).toEqual(['pass', undefined]);
+  });
+});

@@ -116,6 +116,13 @@ expect: [ ${bound} ]`);
     ['a slight rise', traceWith(8), 'utilisation(api.cores) < 25%', '', 'fail'],
     ['a burst at its last instant', `trace([1s, 2s${', 30s'.repeat(50)}])`, 'max(u) < 200ms', '', 'fail'],
     ['a profile', 'profile(0s 10/s, 30s 10/s, 30s 100/s, 35s 100/s, 35s 0/s)', 'mean(u) < 200ms', '', 'fail'],
+    [
+      'a rest out of reach',
+      'profile(0s 10/s, 20d 10/s, 21d 100/s, 21d 0/s)',
+      'mean(u) < 200ms',
+      'effort: 0.05',
+      'inconclusive',
+    ],
     ['no change', traceWith(0), 'mean(u) < 200ms, throughput(u) > 9/s', '', 'pass'],
     ['an overload that does not matter', traceWith(90), 'mean(u) < 200ms', 'continue: false', 'pass'],
   ])('with %s', async (_, arrivals, bound, more, verdict) => {

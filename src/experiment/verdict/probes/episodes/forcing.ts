@@ -2,11 +2,12 @@
 
 import { aftermathOf } from '../../../../analysis/check/collapse.js';
 import { roundUp } from '../../../../analysis/stats/round-up.js';
-import { type Duration, MILLISECOND } from '../../../../kernel/time.js';
+import { type Duration, MILLISECOND, SECOND } from '../../../../kernel/time.js';
 import { isStatistical } from '../../../../scenario/expectations/bounded.js';
 import { withoutWindow } from '../../../../scenario/expectations/index.js';
 import { type Fault, occurrencesOf } from '../../../../sim/faults/index.js';
 import { continuing } from '../../../run/earlier-runs.js';
+import { slowestWorkOf } from '../../../run/milestones.js';
 import { withForced, withoutRecurring, withTimes } from '../../../run/other-times.js';
 import { changesOf, hasLastingLoad, longestCycle } from '../../../run/stated-changes.js';
 import { GROWTH, SEEDS } from '../../constants.js';
@@ -23,7 +24,7 @@ import {
 } from '../../trials.js';
 import type { Findings } from '../findings.js';
 import { laterPeriod } from '../later-periods.js';
-import { lengthOf } from './rates.js';
+import { countsIn, lengthOf, type Named } from './rates.js';
 
 /** Whether a verdict is about the time after its measured period, and has something to check there. */
 export const isOfLongRun = ({ scenario }: Trial): boolean =>
@@ -89,6 +90,14 @@ export function* forcedRun(calm: Trial, forcing: Forcing, { models, workLeft }: 
       : recovered(pilot);
   };
   return yield* runPilot(first, models, goal, until, reach);
+}
+
+/** Whether the request of a streak may still come back after its last failure, because a timer as long as any has put it off. */
+export function mayRepeat(episode: Named, { scenario, evaluator: { runs } }: Trial): boolean {
+  const { repeats } = countsIn(runs[0]!, episode) ?? {};
+  const delays = (runs[0]!.deferred ?? []).map(({ delay }) => delay);
+  const wait = Math.max(SECOND, ...delays) + GROWTH * slowestWorkOf(scenario);
+  return repeats !== undefined && scenario.duration < repeats.latest + wait;
 }
 
 function aftermathIn({ scenario, evaluator: { merged, runs } }: Trial, lasts: Duration) {

@@ -49,7 +49,8 @@ function excesses(calm: Trial, forced: Trial, usual: readonly number[], during: 
 
 const densitiesIn = (trial: Trial, { episode, forced, isCertain }: Tested): number[] =>
   trial.evaluator.runs.map(
-    (run) => (isCertain ? Number(trial === forced) : seenIn(run, episode)) / lengthOf(trial),
+    (run) =>
+      (isCertain || episode.streak ? Number(trial === forced) : seenIn(run, episode)) / lengthOf(trial),
   );
 
 /** What one occurrence adds to the integral of the bound's level over time. It is `NaN` if a run has no level. */

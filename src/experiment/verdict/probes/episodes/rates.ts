@@ -9,8 +9,10 @@ import { mean } from '../../../../analysis/stats/interval.js';
 import { roundUp } from '../../../../analysis/stats/round-up.js';
 import { tailShare } from '../../../../analysis/stats/tail-share.js';
 import { type Estimate, tripRate } from '../../../../analysis/stats/trip-rate.js';
+import { log, pow } from '../../../../kernel/math.js';
 import type { Threshold } from '../../../../kernel/threshold.js';
 import { type Duration, SECOND } from '../../../../kernel/time.js';
+import { boundedBy, isStatistical } from '../../../../scenario/expectations/bounded.js';
 import type { Scenario } from '../../../../scenario/scenario.js';
 import { EPISODES } from '../../constants.js';
 import type { KeptRun } from '../../evaluator.js';
@@ -25,6 +27,8 @@ export interface Rated extends Named {
   readonly lasts: Duration;
   /** The mean occurrences in one of the runs. */
   readonly seen: number;
+  /** Set if it may come again for the same request. `rate` is that of `times` occurrences in a row. */
+  readonly streak?: { readonly probability: number; readonly times: number };
 }
 
 export const lengthOf = ({ scenario }: Trial): Duration => scenario.duration - scenario.warmUp;
@@ -43,11 +47,13 @@ export function episodesIn(calm: Trial): Rated[] {
     ({ group, name }) => `${group} ${name}`,
   );
   return Array.from(all.values(), (own): Rated => {
-    const { group, name, threshold } = own[0]!;
+    const { group, name, threshold, repeats } = own[0]!;
     const counts = merged(EPISODE_COUNTS, own);
     const value = counts.expected / time;
     const rate = threshold ? tripsIn(own, threshold, calm) : { value, low: value, high: value };
-    return { group, name, rate, lasts: threshold?.lasts ?? 0, seen: counts.seen / runs.length };
+    const seen = (repeats ? counts.expected : counts.seen) / runs.length;
+    const streak = repeats && { streak: { probability: repeats.probability, times: 1 } };
+    return { group, name, rate, lasts: threshold?.lasts ?? 0, seen, ...streak };
   }).sort((a, b) => b.rate.value - a.rate.value);
 }
 
@@ -73,12 +79,32 @@ function timeoutsIn(all: readonly ImpliedEpisode[], { timeout }: Threshold): num
   return timeout && timeout.after < Infinity ? tailShare(pooled, timeout.after) : 0;
 }
 
+/** The same episode, this many times in a row for one request. */
+export function repeated(episode: Rated, times: number): Rated {
+  const { probability, times: before } = episode.streak!;
+  const factor = pow(probability, times - before);
+  const value = factor * episode.rate.value;
+  const rate = { value, low: value, high: value };
+  return { ...episode, rate, seen: factor * episode.seen, streak: { probability, times } };
+}
+
+/** The longest streak that is expected within the life of a system. It hardly moves a mean, but may break a maximum or a window. */
+function longestStreakOf(episode: Rated, { expect }: Scenario): Rated[] {
+  const { streak, rate } = episode;
+  if (streak === undefined || !expect.some((each) => isStatistical(each) && boundedBy(each)!.isMaximum))
+    return [];
+  const more = Math.floor(log(rate.value * PROJECTION_HORIZON) / -log(streak.probability));
+  return more > 0 ? [repeated(episode, 1 + more)] : [];
+}
+
 /** Those that may come within the life of a system, but that its runs do not sample. */
 export const rareIn = (calm: Trial): Rated[] =>
-  episodesIn(calm).filter(({ rate, seen }) => {
-    const isCommon = seen >= Math.max(EPISODES.common, EPISODES.seenShare * rate.value * lengthOf(calm));
-    return !isCommon && rate.high * PROJECTION_HORIZON >= EPISODES.negligible;
-  });
+  episodesIn(calm)
+    .flatMap((each) => [each, ...longestStreakOf(each, calm.scenario)])
+    .filter(({ rate, seen }) => {
+      const isCommon = seen >= Math.max(EPISODES.common, EPISODES.seenShare * rate.value * lengthOf(calm));
+      return !isCommon && rate.high * PROJECTION_HORIZON >= EPISODES.negligible;
+    });
 
 export const isExpected = ({ rate }: Pick<Rated, 'rate'>): boolean => rate.value * PROJECTION_HORIZON >= 1;
 

@@ -9,7 +9,7 @@ import type { Trial } from '../../trials.js';
 import type { Rated } from './rates.js';
 
 interface Described {
-  readonly episode: Pick<Rated, 'group' | 'name' | 'rate' | 'lasts'>;
+  readonly episode: Pick<Rated, 'group' | 'name' | 'rate' | 'lasts' | 'streak'>;
   readonly forced: Trial;
 }
 
@@ -17,7 +17,7 @@ export function reportOf(
   { episode, forced }: Described,
   { isDeciding = false, isLasting = false } = {},
 ): TestedEpisode {
-  const { group, name, rate, lasts } = episode;
+  const { group, name, rate, lasts, streak } = episode;
   const { plan, duration } = forced.scenario;
   const { at } = plan!.forced!;
   const { recoveredAt = duration, faults } = forced.evaluator.runs[0]!;
@@ -26,6 +26,7 @@ export function reportOf(
   return {
     group,
     name,
+    ...(streak && streak.times > 1 && { times: streak.times }),
     every_s: nodes / rate.value / SECOND,
     lasts_s: isLasting ? null : (lasts || Math.max(0, Math.min(duration, recoveredAt) - at)) / SECOND,
     ...(isDeciding && { isDeciding }),
