@@ -79,7 +79,7 @@ function* shortestStreak(
   inquiry: Inquiry,
 ): Procedure<Findings> {
   let shortest = ended;
-  for (let low = 0, high = episode.streak?.times ?? 1; high - low > 1 && !inquiry.isScreening;) {
+  for (let low = 0, high = episode.streak?.times ?? 1; high - low > 1 && !inquiry.stopping?.isScreening;) {
     const times = Math.ceil((low + high) / 2);
     const outcome = yield* testEpisode(repeated(episode, times), calm, found, inquiry);
     if ('measured' in outcome) [shortest, high] = [outcome, times];
