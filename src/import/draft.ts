@@ -45,7 +45,10 @@ export class Draft {
   /** The paragraphs of the comment at the top of the file. */
   readonly preface: string[] = [];
   /** The capacities that the measurements do not reveal, by path. Each has the command-line option that sets it. */
-  readonly unknown = new Map<string, { readonly what: string; readonly option: string }>();
+  readonly unknown = new Map<
+    string,
+    { readonly what: string; readonly option: string; readonly atLeast?: number }
+  >();
   /** The guesses by path. See {@link guess}. */
   readonly guesses = new Map<string, { readonly path: Path; readonly reason: string }>();
   private readonly document = new Document({});
@@ -112,7 +115,11 @@ export class Draft {
     const document = this.document.clone();
     for (const path of omitted) document.deleteIn(path);
     const unknown = [
-      ...Array.from(this.unknown, ([path, { what }]) => new Commented(path, what)),
+      ...Array.from(
+        this.unknown,
+        ([setting, { what, atLeast }]) =>
+          new Commented(atLeast === undefined ? setting : { setting, atLeast }, what),
+      ),
       ...Array.from(this.guesses, ([setting, { path, reason }]) => ({
         setting,
         guess: this.get(path),

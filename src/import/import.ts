@@ -4,7 +4,7 @@ import { UsageError } from '../kernel/thrown.js';
 import { didYouMean, oneOf } from '../language/suggest.js';
 import { Draft } from './draft.js';
 import type { Found } from './found.js';
-import { applyLoadTests, slowestOf } from './load-tests/apply.js';
+import { applyLoadTests, boundThreads, slowestOf } from './load-tests/apply.js';
 import { applyManifests } from './manifests.js';
 import { assumePolicies } from './policies.js';
 import { reconcile } from './reconcile.js';
@@ -63,6 +63,7 @@ export function draftOf(found: Found, options: ImportOptions): Draft {
   const loadTest = applyLoadTests(draft, found);
   for (const option of Object.keys(STATED) as (keyof typeof STATED)[])
     for (const text of options[option] ?? []) applyStated(draft, option, text);
+  if (loadTest !== undefined && system.traces === 0) boundThreads(draft, loadTest);
   found.warnings.push(...writeSizes(draft, system, loadTest?.sizes));
   writeSteps(draft, system);
   guessCounts(draft);

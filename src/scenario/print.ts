@@ -122,7 +122,10 @@ export function withTimeouts(group: NodeGroup, models: ReadonlyMap<string, AnyMo
 }
 
 /** Leaves out the settings of removed groups. A guess has the value in `tree`, because the notation may have changed. */
-function unknownTree({ nodes, clients, unknown = [], guesses = [] }: Scenario, tree: Tree) {
+function unknownTree(
+  { nodes, clients, unknown = [], unknownAtLeast = {}, guesses = [] }: Scenario,
+  tree: Tree,
+) {
   const groups = [
     'network.',
     'expect',
@@ -133,7 +136,11 @@ function unknownTree({ nodes, clients, unknown = [], guesses = [] }: Scenario, t
   const valueAt = (path: string) =>
     path.split('.').reduce<Tree>((value, key) => (value as Record<string, Tree> | undefined)?.[key], tree);
   return [
-    ...unknown.filter(exists),
+    ...unknown
+      .filter(exists)
+      .map((setting) =>
+        setting in unknownAtLeast ? { setting, atLeast: unknownAtLeast[setting] } : setting,
+      ),
     ...guesses
       .filter(({ setting }) => exists(setting))
       .map(({ setting, reason }) => ({ setting, guess: valueAt(setting), reason })),

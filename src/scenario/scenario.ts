@@ -69,6 +69,8 @@ export interface Scenario extends DataOf<typeof TOP, Derived> {
   readonly observe: readonly Expectation[];
   /** The paths under `unknown` that have no value yet. Absent if there are none. */
   readonly unknown?: readonly string[];
+  /** The lower bounds of those paths that have one. */
+  readonly unknownAtLeast?: Readonly<Record<string, number>>;
   /** The guesses under `unknown` whose settings still have the guessed value. Absent if there are none. */
   readonly guesses?: readonly { readonly setting: string; readonly reason: string }[];
   /** The values that the file leaves out, and that can decide an answer. If it is absent, all values count as stated. */

@@ -212,3 +212,11 @@ test('null in a manifest is an absent value', () => {
   const found = read('apiVersion: v1\nkind: Deployment\nspec: { replicas: 2, strategy: null }');
   expect(imported(found)).toContain('count: 2');
 });
+
+test('a no-break space does not make another thread of JMeter', () => {
+  const rows = ['a 1', 'a\u00a01', 'a 1'].map((thread, i) => `${1.8e12 + 200 * i},100,a,${thread}`);
+  const closedOf = (text: string) =>
+    read(`timeStamp,elapsed,label,threadName\n${text}`).measurements[0]!.closed;
+  expect(closedOf(rows.join('\n'))).toEqual(closedOf(rows.join('\n').replace('\u00a0', ' ')));
+  expect(closedOf(rows.join('\n'))).toMatchObject({ clients: 1 });
+});

@@ -145,6 +145,16 @@ test.each([
   expect(Math.abs(simulated! / measured - 1)).toBeLessThan(0.1);
 });
 
+test('the unknown threads of a load test are enough for its rate', () => {
+  const boundWith = (count: number) => {
+    const { scenario } = imported(historyOf(SLOW_TAIL), { count: [`service=${count}`] });
+    const watch = scenario.unstated!.find(({ path }) => path.at(-1) === 'threads')!.watch;
+    return watch?.kind === 'fact' && watch.unfavourable;
+  };
+  // 10 requests per second take 6 s each.
+  expect([1, 4, 100].map(boundWith)).toEqual([60, 15, 1]);
+});
+
 test('slow traced requests at a high rate do not count as errors', () => {
   const traces = asOtlp(times(40, () => ({ service: 'api', kind: 'server', at: 0, ms: 40_000 })));
   const result = imported(traces, { simulate, sampling: 0.05, cores: ['api=unlimited'] });

@@ -15,7 +15,7 @@ type Claim = 'compiles' | 'estimable';
 
 /** The properties that have no declaration in their table, and that are always supported. */
 const DERIVED = {
-  ofScenario: ['families', 'guesses', 'unstated', 'warmUpBy', 'timing', 'plan', 'isFormer'],
+  ofScenario: ['families', 'guesses', 'unknownAtLeast', 'unstated', 'warmUpBy', 'timing', 'plan', 'isFormer'],
   ofGroup: ['name', 'currency'],
   ofLink: ['from', 'to', 'both'],
 };

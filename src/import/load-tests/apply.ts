@@ -2,7 +2,7 @@
 import { formatCount, formatRate } from '../../analysis/format.js';
 import { listed } from '../../kernel/text.js';
 import { UsageError } from '../../kernel/thrown.js';
-import type { Duration } from '../../kernel/time.js';
+import { type Duration, SECOND } from '../../kernel/time.js';
 import { durationNotation } from '../../language/quantity-format.js';
 import { Commented, type Draft } from '../draft.js';
 import { timeText } from '../fit.js';
@@ -95,6 +95,19 @@ function addService(draft: Draft, name: string, measurement: Measurement): void 
   draft.preface.push(
     `A load test does not show what happens inside the system, so ${name} only reproduces the measured latency.`,
   );
+}
+
+/**
+ * By Little's law, a service with fewer threads than requests in progress could not have served the measured rate. The bound
+ * is for each node, so it needs their final number, which an autoscaler leaves open.
+ */
+export function boundThreads(draft: Draft, { rate = 0, mean = 0 }: Measurement): void {
+  const [name = '', ...others] = draft.keys(['nodes']);
+  const path = `nodes.${name}.params.threads`;
+  const threads = draft.unknown.get(path);
+  const atLeast = Math.ceil((rate * mean) / SECOND / Number(draft.get(['nodes', name, 'count']) ?? 1));
+  if (threads !== undefined && others.length === 0 && atLeast > 1)
+    draft.unknown.set(path, { ...threads, atLeast });
 }
 
 /** Sets the arrivals. If there are several client groups, each keeps its share of the load. */

@@ -19,23 +19,27 @@ import { watchOfFact } from './facts.js';
 import type { IsStated, Unstated, Watch } from './unstated.js';
 
 /** For threads and pools that the file lists as `unknown`. */
-const UNKNOWN_LIMIT: Fact = {
-  range: [1, 200],
+const unknownLimit = (least = 1): Fact => ({
+  range: [least, Math.max(least, 200)],
   source: 'From one synchronous worker to the threads of Tomcat',
-};
+});
 
 /** The pools that the file lists as `unknown`. */
-export const unknownPools = ({ nodes, unknown = [] }: Scenario): readonly Unstated[] =>
+export const unknownPools = ({ nodes, unknown = [], unknownAtLeast }: Scenario): readonly Unstated[] =>
   unknown.flatMap((setting): Unstated[] => {
     const [, group = '', callee] = /^nodes\.([^.]+)\.calls\.([^.]+)\.limit$/.exec(setting) ?? [];
     if (callee === undefined || !nodes.some(({ name }) => name === group)) return [];
-    const watch = watchOfFact({ ...UNKNOWN_LIMIT, noun: poolNameOf(callee, false) }, 'count', Infinity);
+    const watch = watchOfFact(
+      { ...unknownLimit(unknownAtLeast?.[setting]), noun: poolNameOf(callee, false) },
+      'count',
+      Infinity,
+    );
     return [{ section: 'nodes', group, path: ['calls', callee, 'limit'], text: 'none', watch }];
   });
 
 export function unstatedParams(
   group: NodeGroup,
-  { nodes, clients, unknown = [] }: Scenario,
+  { nodes, clients, unknown = [], unknownAtLeast }: Scenario,
   models: Models,
   isStated: IsStated,
 ): readonly Unstated[] {
@@ -73,11 +77,15 @@ export function unstatedParams(
     const { resource, role } = changes.find((each) => each.resource !== undefined) ?? {};
     const isHardware = role === 'hardware' && kind === 'count';
     if (isHardware && capacity === Infinity && hasProcessors) return undefined;
-    const isUnknown = kind === 'count' && unknown.includes(`nodes.${name}.params.${param}`);
+    const setting = `nodes.${name}.params.${param}`;
+    const isUnknown = kind === 'count' && unknown.includes(setting);
     const own =
       fact ??
       (capacity === Infinity && (isHardware || isUnknown)
-        ? { ...(isHardware ? CORES_FACT : UNKNOWN_LIMIT), ...(resource && { seenIn: resource }) }
+        ? {
+            ...(isHardware ? CORES_FACT : unknownLimit(unknownAtLeast?.[setting])),
+            ...(resource && { seenIn: resource }),
+          }
         : undefined);
     if (own && kind === 'size') return watchOfSize(own, Number(capacity), [...nodes, ...clients]);
     if (own)

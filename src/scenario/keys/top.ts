@@ -13,6 +13,13 @@ const GUESS = {
   additionalProperties: false,
 };
 
+const BOUNDED = {
+  type: 'object',
+  properties: { setting: { type: 'string' }, atLeast: { type: 'integer', minimum: 1 } },
+  required: ['setting', 'atLeast'],
+  additionalProperties: false,
+};
+
 /** Maps the name of each alternative to its settings. */
 const ALTERNATIVES = { type: 'object', minProperties: 1, additionalProperties: { type: ['object', 'null'] } };
 
@@ -132,8 +139,8 @@ export const TOP = settings({
     listOf(ref('expectation')),
   ),
   unknown: supported(
-    'The paths of settings whose real values are not known, such as nodes.api.params.cores. Until such a setting has a value, the commands warn that their answer ignores it. An item with the keys `setting`, `guess` and `reason` records a guessed value instead. The commands print its reason for as long as the setting has that value.',
-    listOf({ anyOf: [{ type: 'string' }, GUESS] }),
+    'The paths of settings whose real values are not known, such as nodes.api.params.cores. Until such a setting has a value, the commands warn that their answer ignores it. An item with the keys `setting` and `atLeast` states the least number of threads or connections that is possible. An item with the keys `setting`, `guess` and `reason` records a guessed value instead. The commands print its reason for as long as the setting has that value.',
+    listOf({ anyOf: [{ type: 'string' }, BOUNDED, GUESS] }),
   ),
   report: supported(
     'The charts to draw. The default is all applicable charts. They are written as SVG, and also as PNG with --png.',

@@ -30,9 +30,10 @@ export function readUnknown(
   root: Node,
   settings: readonly Override[] = [],
   check?: Check,
-): Pick<Scenario, 'unknown' | 'guesses'> {
+): Pick<Scenario, 'unknown' | 'unknownAtLeast' | 'guesses'> {
   const unset: { path: string; value: Node; offset: number; at: string }[] = [];
   const guesses: { setting: string; reason: string }[] = [];
+  const bounds: Record<string, number> = {};
   for (const [index, item] of itemsOf(
     context,
     nodeIn(root, 'unknown'),
@@ -45,12 +46,14 @@ export function readUnknown(
     if (typeof path !== 'string' || !PATH.test(path)) {
       const expected = `the path of a setting, such as ${EXAMPLE}`;
       context.report(node, at, { expected, received: received(node), hint: undefined });
-    } else if (item.kind === 'map') {
+    } else if (item.kind === 'map' && nodeIn(item, 'atLeast') === undefined) {
       const reason = reasonOf(context, item, at);
       const isKept = isSame(nodeIn(root, path), nodeIn(item, 'guess'));
       if (isKept && !settings.some((each) => each.path === path)) guesses.push({ setting: path, reason });
-    } else if (textIn(root, path) === undefined)
-      unset.push({ path, value: NO_VALUE, offset: item.offset, at });
+    } else if (textIn(root, path) === undefined) {
+      unset.push({ path, value: NO_VALUE, offset: node.offset, at });
+      if (item.kind === 'map') bounds[path] = lowerBoundOf(context, item, at);
+    }
   }
   // Report only problems in a path. Problems with the placeholder value have a different offset and are ignored.
   for (const problem of (unset.length > 0 && check?.(unset)) || []) {
@@ -60,11 +63,28 @@ export function readUnknown(
     if (own !== undefined) context.reportAt(problem.offset, own.at, problem);
   }
   const paths = new Set(unset.map(({ path }) => path));
-  return { ...(paths.size > 0 && { unknown: [...paths] }), ...(guesses.length > 0 && { guesses }) };
+  return {
+    ...(paths.size > 0 && { unknown: [...paths] }),
+    ...(Object.keys(bounds).length > 0 && { unknownAtLeast: bounds }),
+    ...(guesses.length > 0 && { guesses }),
+  };
 }
 
 const isSame = (a: Node | undefined, b: Node | undefined): boolean =>
   JSON.stringify(a && plain(a)) === JSON.stringify(b && plain(b));
+
+function lowerBoundOf(context: ParseContext, item: Node & { kind: 'map' }, at: string): number {
+  const node = nodeIn(item, 'atLeast')!;
+  const least = plain(node);
+  if (typeof least === 'number' && Number.isSafeInteger(least) && least > 0 && item.entries.length === 2)
+    return least;
+  context.report(item, at, {
+    expected: 'the keys setting and atLeast, with a whole number above 0',
+    received: item.entries.length === 2 ? received(node) : 'further keys',
+    hint: 'such as { setting: nodes.api.params.threads, atLeast: 60 }',
+  });
+  return 1;
+}
 
 function reasonOf(context: ParseContext, item: Node & { kind: 'map' }, at: string): string {
   const node = nodeIn(item, 'reason');

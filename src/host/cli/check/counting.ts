@@ -19,6 +19,8 @@ export interface CountingFlags extends Omit<CountingHistoryOptions, 'accounts' |
 }
 
 const FAILURES_SHOWN = 3;
+const ONLY_RANGES =
+  'as in Jepsen, each read was only compared with the least and the greatest possible value; --object counter checks that the additions can give its exact value';
 
 export function checkCountingOf(
   file: string,
@@ -68,6 +70,7 @@ export function checkCountingOf(
       counts: [`${operations} operations: ${ok} ok, ${fail} fail, ${info} info; ${checked} checked`],
       notes: [
         ...notes,
+        ...(checker === 'counter' && verdict === 'pass' ? [ONLY_RANGES] : []),
         ...(others > 0
           ? [
               `${formatCount(others, 'operation')} that ${checker} does not support ${others === 1 ? 'was' : 'were'} ignored`,
