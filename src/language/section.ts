@@ -97,6 +97,9 @@ export function itemsOf(
 
 export const isNull = (node: Node): boolean => node.kind === 'scalar' && node.value === null;
 
+export const isEmpty = (node: Node | undefined): boolean =>
+  node?.kind === 'scalar' && node.value === null && node.text === '';
+
 /**
  * Reports a key after which the value was forgotten. An explicit `null` asks for the default.
  * @returns whether the value is empty
@@ -107,10 +110,9 @@ export function reportEmpty(
   path: string,
   expected = 'a value',
 ): boolean {
-  const isEmpty = node?.kind === 'scalar' && node.value === null && node.text === '';
-  if (isEmpty)
-    context.report(node, path, { expected, received: 'nothing', hint: 'write a value, or remove the key' });
-  return isEmpty;
+  if (!isEmpty(node)) return false;
+  context.report(node!, path, { expected, received: 'nothing', hint: 'write a value, or remove the key' });
+  return true;
 }
 
 export function unknownKey(

@@ -324,7 +324,7 @@ test('damaged text never throws, and every problem has a position', async () => 
 
 test.each(['model', 'code'])('a group whose %s has no value is an error, and is not dropped', (key) => {
   expect(read(`nodes:\n  db:\n    ${key}:\n`)).toMatchObject({
-    problems: [{ expected: 'the name of a model, such as consensus/raft', received: 'nothing' }],
+    problems: [{ path: `nodes.db.${key}`, received: 'nothing' }],
   });
 });
 

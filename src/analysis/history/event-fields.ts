@@ -90,7 +90,7 @@ export function createEventCollector(unit?: TimeUnit): EventCollector {
     },
     finish(tuples) {
       const read = toEvents(drafts, addProblem);
-      reportMissingValues(drafts, addProblem);
+      if (problems.length === 0) reportMissingValues(drafts, addProblem);
       problems.sort((a, b) => (a.line ?? 0) - (b.line ?? 0) || (a.column ?? 0) - (b.column ?? 0));
       const times = readTimes(read.times, unit);
       const timed = read.events.map((event, at) => ({ ...event, time: times.at[at]! }));
@@ -104,7 +104,7 @@ export function createEventCollector(unit?: TimeUnit): EventCollector {
         events: ordered.events,
         problems,
         tuples,
-        unusedFields: read.unused,
+        ...(read.unused.length > 0 && { unusedFields: read.unused }),
         notes: [...notes, ...read.notes, ...ordered.notes, ...warnings.notes],
         ...(warnings.warning !== undefined && { timesWarning: warnings.warning }),
       };

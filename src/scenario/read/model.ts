@@ -2,7 +2,7 @@
 
 import { entriesIn, type Node } from '../../language/document.js';
 import type { Section } from '../../language/read-settings.js';
-import { entriesOf, join, plain, quoted, received } from '../../language/section.js';
+import { entriesOf, isEmpty, join, plain, quoted, received } from '../../language/section.js';
 import { didYouMean, oneOf, someOf } from '../../language/suggest.js';
 import type { AnyModel } from '../../model/model.js';
 import type { Groups } from '../../sim/declared-groups.js';
@@ -39,7 +39,9 @@ export function readModel(
     return undefined;
   }
   if (code !== undefined) return programAt(context, code, join(path, 'code'), models);
-  if (named === undefined && !misspelled?.has('model') && !misspelled?.has('code')) {
+  // A misspelled key, or one whose value was forgotten, has been reported.
+  const isReported = (key: 'model' | 'code') => misspelled?.has(key) || isEmpty(node(key));
+  if (named === undefined && !isReported('model') && !isReported('code')) {
     const expected = 'the name of a model, such as consensus/raft';
     context.reportAt(at, join(path, 'model'), { expected, received: 'nothing', hint: undefined });
   }

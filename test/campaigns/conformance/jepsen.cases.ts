@@ -67,8 +67,10 @@ describe('labelled histories of Jepsen and Maelstrom', () => {
     '$id, as an unordered queue',
     ({ history, expect: { valid } }) => {
       const text = history.map((event) => JSON.stringify(event)).join('\n');
+      // Jepsen calls a history valid even if nothing is taken from the queue.
+      const isTested = history.some(({ type, f }) => type === 'ok' && f === 'dequeue');
       expect(checkHistory(text, { model: 'unordered-queue' })).toMatchObject({
-        result: { verdict: valid ? 'pass' : 'fail' },
+        result: { verdict: valid ? (isTested ? 'pass' : 'inconclusive') : 'fail' },
       });
     },
   );

@@ -24,7 +24,10 @@ writeFileSync(
 );
 writeFileSync(join(DIR, 'alone.jsonl'), line(0, ['r', 'x', null]));
 writeFileSync(join(DIR, 'registers.edn'), '{:type :ok, :f :txn, :process 0, :value [[:w :x 1] [:r :x 1]]}');
-writeFileSync(join(DIR, 'single.edn'), '{:type :ok, :f :append, :process 0, :value 1}');
+writeFileSync(
+  join(DIR, 'single.edn'),
+  '{:type :ok, :f :append, :process 0, :value 1} {:type :ok, :f :read, :process 0, :value [1]}',
+);
 
 test('write skew violates serializability but not snapshot isolation', () => {
   const bad = check('skew.jsonl', '--object', 'list-append', '--expect', 'serializable');
