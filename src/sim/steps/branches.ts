@@ -11,6 +11,10 @@ interface RareBranch {
   readonly episode: Episode;
 }
 
+export interface SharedEpisodes {
+  sharedBy<T>(group: string, name: string, create: (declare: DeclareEpisode) => T): T;
+}
+
 export class Branches {
   private readonly rare: readonly RareBranch[];
   /** The branch that the next request must take. Once it has, its retries take that branch too. */
@@ -61,7 +65,7 @@ export class Branches {
 }
 
 export const branchesOf = (
-  episodes: { sharedBy<T>(group: string, name: string, create: (declare: DeclareEpisode) => T): T },
+  episodes: SharedEpisodes,
   group: string,
   step: string,
   shares: readonly number[],

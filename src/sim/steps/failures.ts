@@ -6,7 +6,7 @@
 import { percentNotation } from '../../language/quantity-format.js';
 import type { DeclareEpisode, Episode } from '../../model/episode.js';
 import type { Request } from '../../model/message.js';
-import type { Episodes } from '../world/episodes.js';
+import type { SharedEpisodes } from './branches.js';
 import { OTHER } from './compile.js';
 
 /** Returns a number that all attempts of the same request share. */
@@ -53,7 +53,7 @@ export class Failures {
 }
 
 export const failuresOf = (
-  episodes: Pick<Episodes, 'sharedBy'>,
+  episodes: SharedEpisodes,
   group: string,
   step: string,
   share: number,
