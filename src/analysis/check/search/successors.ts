@@ -1,12 +1,13 @@
 /**
  * Computes the configurations that follow when one more operation takes effect.
  *
- * Four rules limit the number of successors without losing solutions:
+ * Five rules limit the number of successors without losing solutions:
  *
  * - An operation takes effect only when a completing operation needs it (just-in-time linearization: G. Lowe,
  *   Testing for linearizability, 2017).
  * - A read takes effect as soon as it is legal, because it changes nothing.
  * - Operations that can take effect unobserved before an overwrite are not tried.
+ * - An operation with an unknown outcome is not tried before one that erases its effect.
  * - If two operations commute or are identical, only one of their two orders is tried.
  */
 import { type Configuration, isDone, isOptional, isSet, type Path, setDone } from './configuration.js';
@@ -53,10 +54,10 @@ function stateBy(space: Space, from: Configuration, index: number, moment: Momen
   const { kinds, lookahead, states, open } = space;
   const { candidates, position } = moment;
   if (kinds.isBlind[index] && from.idleBy !== -1 && kinds.isTotal[from.idleBy]) return -1;
-  if (candidates.length > 1 && hasPreferredTwin(space, from, index, candidates)) return -1;
   if (destroysNeededValue(space, from, index, moment)) return -1;
   const state = stepAt(space, from.state, index, position);
-  if (state === -1 || (from.idleBy !== -1 && isOutOfOrder(space, from, index, state, moment))) return -1;
+  if (state === -1 || (from.idleBy !== -1 && isDetour(space, from, index, state, moment))) return -1;
+  if (candidates.length > 1 && hasPreferredTwin(space, from, index, candidates)) return -1;
   if (lookahead.isUnreadable?.(states.at(state)) && pendingIn(open, open.reads, from.bits).length > 0)
     return -1;
   return lookahead.viable?.(states.at(state), position) === false ? -1 : state;
@@ -141,19 +142,25 @@ function destroysNeededValue(
 }
 
 /**
- * Whether to skip `index` because it commutes with the preceding operation, and the search tries the opposite order.
+ * Whether the search reaches `state` in another way than by `index` after the preceding operation: without that operation,
+ * if its outcome is unknown, or in the opposite order.
  */
-function isOutOfOrder(
+function isDetour(
   space: Space,
-  from: Configuration,
+  { idleBy, idleFrom }: Configuration,
   index: number,
   state: number,
   { target, position }: Moment,
 ): boolean {
+  // An overwrite has a second effect: it hides the operations in progress.
+  const mayOmit = space.operations[idleBy]!.outcome === 'info' && !space.kinds.isBlind[idleBy];
+  const maySwap = index === target || index < idleBy;
+  if (!mayOmit && !maySwap) return false;
+  const alone = stepAt(space, idleFrom, index, position);
+  if (mayOmit && alone === state) return true;
   // For two equal operations, `hasPreferredTwin` determines the order.
-  if ((index !== target && index > from.idleBy) || space.alike(index, from.idleBy)) return false;
-  const swapped = stepAt(space, from.idleFrom, index, position);
-  return swapped !== -1 && stepAt(space, swapped, from.idleBy, position) === state;
+  if (!maySwap || alone === -1 || space.alike(index, idleBy)) return false;
+  return stepAt(space, alone, idleBy, position) === state;
 }
 
 /** For each pending read, applies in one step all the writes that `Lookahead.reach` says the read needs. */

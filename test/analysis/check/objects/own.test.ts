@@ -1,8 +1,11 @@
 /** Specifications that users write. */
 import { expect, test } from 'vitest';
 import { checkHistory } from '../../../../src/analysis/check/check-history.js';
+import { checkLinearizable } from '../../../../src/analysis/check/linearizability.js';
 import { defineSpecification } from '../../../../src/analysis/check/objects/own.js';
 import type { Specification } from '../../../../src/analysis/check/objects/specification.js';
+import { atomicHistory, randomFrom } from '../atomic.js';
+import { atomicRegister } from '../atomic-objects.js';
 
 const stock = defineSpecification({
   name: 'stock',
@@ -69,4 +72,20 @@ test.each([
 test('a read must state its output', () => {
   const blind = defineSpecification({ name: 'blind', initial: 0, operations: { read: () => ({}) } });
   expect(checked(blind, 'read ok 1')).toMatchObject({ verdict: 'inconclusive' });
+});
+
+test('unknown writes that later ones overwrite do not double the search', () => {
+  const register = defineSpecification<unknown>({
+    name: 'register',
+    initial: null,
+    operations: { write: (_, input) => ({ state: input }), read: (state) => ({ output: state as null }) },
+  });
+  const shape = { clients: 4, operations: 150, infoPercent: 50 };
+  const history = atomicHistory(shape, randomFrom(1), atomicRegister(false, true));
+  const last = history.findLast(({ f, outcome }) => f === 'read' && outcome === 'ok');
+  const stale = history.map((each) => (each === last ? { ...each, output: null } : each));
+  const verdictOf = (operations: typeof history) =>
+    checkLinearizable(operations, register, { budget: { steps: 100_000 } }).verdict;
+  expect(history.filter(({ f, outcome }) => f === 'write' && outcome === 'info').length).toBeGreaterThan(20);
+  expect([history, stale].map(verdictOf)).toEqual(['pass', 'fail']);
 });
