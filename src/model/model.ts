@@ -177,8 +177,8 @@ export interface Assumptions {
   /** Largest relative error of a clock's rate; no limit if omitted. */
   readonly clockDriftMax?: number;
   /**
-   * How many members may fail permanently while the rest still make progress and agree. The default is a minority. Hunts
-   * check the expectations `eventually` and `progress` while members stay down only if this is stated.
+   * How many members may fail permanently while the rest still make progress and agree. The default is a minority. State 0
+   * if the protocol needs every member, so that hunts of `eventually` and `progress` leave none down.
    */
   readonly goneMax?: number | 'minority';
   /**

@@ -50,6 +50,7 @@ export function controlsOf(first: Scenario, models: Models, signature: string): 
       ...wanted.filter((control) => control(first)),
       sizeControl(first, passes),
       ...livenessControls(first, passes),
+      (each) => keepsMajorities(first, each),
     ];
     return all.every((control) => control(candidate));
   };
@@ -108,6 +109,14 @@ function livenessControls(first: Scenario, passes: Control): readonly Control[] 
   const keepsWorkload: Control = (candidate) => workloadOf(candidate) === workloadOf(first);
   return [holdsIdle(first) ? holdsIdle : keepsWorkload, ...(needsFaults(first) ? [needsFaults] : [])];
 }
+
+/** In a smaller group, the nodes that fail for good may be half or more, which alone prevents progress. */
+const keepsMajorities = (first: Scenario, { nodes, faults, expect }: Scenario): boolean =>
+  !expect.some(({ kind }) => kind === 'progress') ||
+  !faults.some(({ duration, action }) => duration === undefined && LASTING.includes(action.kind)) ||
+  nodes.every(({ name, count }) => first.nodes.some((each) => each.name === name && each.count === count));
+
+const LASTING = ['crash', 'pause', 'partition'];
 
 /** Whether the scenario can be written as a valid file without changing the values of its structured parameters. */
 export function isReadable(scenario: Scenario, models: Models): boolean {

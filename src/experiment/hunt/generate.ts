@@ -197,6 +197,7 @@ export const hasSmallerCases = ({ variants, hunting, probeResults }: Cases): boo
 /** Data common to all seeds of a variant: duration, expectations, and the cluster with and without probe results. */
 const baseOf = cached(
   (base: Scenario, models: Models, hunting: Hunting, probeResults: ProbeResults | undefined) => {
+    const observed = probeResults && clusterOf(base, models, hunting, probeResults.groups);
     return {
       // Drop `observe` expectations, because a hunt reports only failures. It ignores bounds, so it needs no time windows
       // and no prices.
@@ -211,11 +212,17 @@ const baseOf = cached(
         ],
         observe: [],
       },
-      observed: probeResults && clusterOf(base, models, hunting, probeResults.groups),
-      assumed: clusterOf(base, models, hunting),
+      observed,
+      assumed: withLimitsOf(observed, clusterOf(base, models, hunting)),
     };
   },
 );
+
+/** Even the seeds that ignore the probe results leave no node down that a condition needs. */
+const withLimitsOf = (observed: HuntedCluster | undefined, cluster: HuntedCluster): HuntedCluster => ({
+  ...cluster,
+  groups: cluster.groups.map((group, i) => ({ ...group, goneMax: (observed?.groups[i] ?? group).goneMax })),
+});
 
 /** Whether a run may get another length and another rate. This is ruled out if the file depends on them. */
 const mayBeResized = ({ expect }: Scenario, { workload, progress, vary }: Hunting): boolean =>

@@ -19,6 +19,7 @@ import type { World } from '../../sim/world/world.js';
 import { hasRealServer } from '../run/determinism/unrepeatable-runs.js';
 import type { Models, SimulateOptions } from '../run/simulate.js';
 import { ownTimes } from './own-times.js';
+import { countsAllNodes } from './probe-liveness.js';
 import { sentKindsOf } from './probe-messages.js';
 import { reactionTimeOf } from './probe-reaction.js';
 import { probeRun } from './probe-run.js';
@@ -35,6 +36,8 @@ export interface ProbedBehaviour {
   readonly timers: readonly Duration[];
   /** For replicas without time parameters: how long the system took to react to the loss of one, if it did. */
   readonly reaction?: Duration;
+  /** Set if the model states no `goneMax`, and a liveness condition is about all nodes. */
+  readonly needsAll?: true;
 }
 
 /** Observed behaviour of all groups. Plain data. */
@@ -99,6 +102,7 @@ export function probeResultsOf(variants: readonly Scenario[], models: Models): P
       sends: sent.get(group) ?? [],
       timers: [...timers.get(group)!.values()],
       ...reactionOf(variants[0]!, models, group),
+      ...(countsAllNodes(variants[0]!, models, group) && { needsAll: true as const }),
     })),
     events: inWholeRun('events'),
     operations: inWholeRun('operations'),

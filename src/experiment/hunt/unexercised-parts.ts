@@ -37,7 +37,14 @@ export function partsToExercise(cases: Cases, models: Models): readonly Unexerci
         : []),
     ].map((each): Unexercised => ({ kind: 'fault', group: group.name, ...each }));
   });
-  const all = [...faults, ...variants.flatMap((each) => [...ofModels(each, models), ...operationsOf(each)])];
+  const limits = (probeResults?.groups ?? []).flatMap(({ group, needsAll }) =>
+    needsAll ? ({ kind: 'assumption', group, name: 'goneMax = 0' } as const) : [],
+  );
+  const all = [
+    ...faults,
+    ...limits,
+    ...variants.flatMap((each) => [...ofModels(each, models), ...operationsOf(each)]),
+  ];
   return [...new Map(all.map((part) => [keyOfPart(part), part])).values()];
 }
 

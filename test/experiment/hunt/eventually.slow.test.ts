@@ -1,9 +1,10 @@
-/** The expectation `eventually`, in runs, hunts and shrinking. */
+/** The expectations `eventually` and `progress`, in runs, hunts and shrinking. */
 import { describe, expect, test } from 'vitest';
 import { runCase } from '../../../src/experiment/hunt/case.js';
 import { generateScenario } from '../../../src/experiment/hunt/generate.js';
 import { minimise } from '../../../src/experiment/hunt/minimal.js';
 import { createTotals } from '../../../src/experiment/hunt/totals.js';
+import { partsToExercise } from '../../../src/experiment/hunt/unexercised-parts.js';
 import { simulate } from '../../../src/experiment/run/simulate.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { evaluate } from '../../../src/scenario/expectations/index.js';
@@ -149,5 +150,40 @@ describe('a hunt', () => {
     expect(failsIn({ ...cases.variants[0]!, clients: [] })).toBe(true);
     const [found] = failuresIn(cases, 1);
     expect(minimise(cases, models, found!).scenario.clients).toEqual(clients);
+  });
+});
+
+describe('a hunt of a model that states no assumptions', () => {
+  const casesOf = (model: string, expectation: string) =>
+    casesIn(`
+duration: 4s
+nodes: { peers: { model: ./${model}.js, count: 3 } }
+clients: { app: { target: peers, arrivals: poisson(30/s), operations: { write: 100% }, timeout: 100ms } }
+expect: [${expectation} within 1s]
+hunt: { network: as-is, workload: as-is, kinds: [crash, pause, partition] }`);
+  const failuresOf = (cases: ReturnType<typeof casesOf>) =>
+    seedsUpTo(100).flatMap((seed) => runCase(generateScenario(cases, models, seed), models).failures);
+
+  describe.each(['eventually(peers.serving)', 'progress(app)'])('with %s', (expectation) => {
+    test('finds that it needs all nodes, and keeps the group so large that one is a minority', () => {
+      const cases = casesOf('unanimous', expectation);
+      const { scenario } = minimise(cases, models, failuresIn(cases, 1)[0]!);
+      expect(scenario.faults).toMatchObject([{ duration: undefined }]);
+      expect(scenario.nodes[0]!.count).toBe(3);
+    });
+
+    test('control: passes if a majority suffices', () => {
+      expect(failuresOf(casesOf('majority', expectation))).toEqual([]);
+    });
+  });
+
+  test('leaves no node down if the condition counts all nodes, and says so', () => {
+    const cases = casesOf('majority', 'eventually(peers.complete)');
+    expect(failuresOf(cases)).toEqual([]);
+    expect(partsToExercise(cases, models)).toContainEqual({
+      kind: 'assumption',
+      group: 'peers',
+      name: 'goneMax = 0',
+    });
   });
 });

@@ -92,6 +92,35 @@ const halfDone = model({
   },
 });
 
+/** Answers, and counts itself as serving, while `needed` nodes have sent a heartbeat in the last 100 ms. */
+const quorum = (needed: number) =>
+  model({
+    eventually: ['serving', 'complete'],
+    monitor: () => ({
+      after: () => undefined,
+      eventually: {
+        serving: (nodes) => nodes.every(({ state }) => state.isServing),
+        complete: (nodes) => nodes.length === 3,
+      },
+    }),
+    init(_, ctx) {
+      ctx.setTimer({ kind: 'tick' }, 50e6);
+      return { heard: [], isServing: false };
+    },
+    on: {
+      request: (state, request, ctx) => (state.isServing ? ctx.ok(request, 0) : ctx.fail(request, 'alone')),
+      beat(state, { from }) {
+        state.heard[from] = 2;
+      },
+      tick(state, _, ctx) {
+        state.isServing = 1 + state.heard.filter((ticks: number) => ticks > 0).length >= needed;
+        state.heard = state.heard.map((ticks: number) => ticks - 1);
+        ctx.broadcast({ kind: 'beat' });
+        ctx.setTimer({ kind: 'tick' }, 50e6);
+      },
+    },
+  });
+
 export const models = new Map<string, AnyModel>([
   ...builtinModels.map((each) => [each.name, each] as const),
   ['./in-memory.js', register(() => false)],
@@ -99,6 +128,8 @@ export const models = new Map<string, AnyModel>([
   ['./durable.js', register(() => true)],
   ['./repeats.js', highest(true)],
   ['./once.js', highest(false)],
+  ['./majority.js', quorum(2)],
+  ['./unanimous.js', quorum(3)],
   ['./half-done.js', halfDone],
 ]);
 

@@ -85,7 +85,7 @@ export function clusterOf(
       lease === undefined ? [] : { group: nodes[i]!.name, length: lease },
     ),
     programTimeouts: programTimeoutsOf(scenario, probeResults ?? [], duration * OUTLASTED),
-    healedAt: healingAt(scenario, calmOf(scenario, hunting, assumed)),
+    healedAt: healingAt(scenario, calmOf(scenario, hunting)),
     settlesFrom: settlingFrom(scenario),
     groups,
     clients: clients.length,
@@ -130,13 +130,14 @@ function targetOf(scenario: Scenario, group: NodeGroup, model: AnyModel, known: 
   const { selectors = {}, admin = [], resources, isRecovering } = model;
   const roles = [...Object.keys(selectors), ...rolesOfSteps(stepsOf(group))];
   const driftMax = driftLeft(scenario, group, assumed);
-  const goneMax = goneMaxOf(scenario, group, assumed);
-  const lingers = assumed.goneMax === undefined || !mustStayAvailable(scenario, name);
+  const lingers = !mustStayAvailable(scenario, name, assumed);
   const {
     readsWallClock = true,
     syncsDisk = true,
     sends = [],
+    needsAll,
   } = probeResults?.find((behaviour) => behaviour.group === name) ?? {};
+  const goneMax = needsAll ? 0 : goneMaxOf(scenario, group, assumed);
   const downMax = downMaxOf(assumed, count);
   const works = syncsDisk || resources !== undefined;
   const talksTo = nodes.map((other) => other.name).filter((other) => communicate(probeResults, name, other));
@@ -224,17 +225,12 @@ const CALM = 1.25;
 const RECOVERED = 0.25;
 
 /** Returns how long the expectations need the end of the run to be free of faults. */
-function calmOf(
-  { duration, expect }: Scenario,
-  { progress }: Hunting,
-  assumed: readonly Assumptions[],
-): Duration | undefined {
-  const all = expect.flatMap((each) =>
-    each.kind === 'recovers' ? [each.within + RECOVERED * duration] : [],
-  );
-  // Members fail for good only in a run with such an end.
-  if (assumed.some(({ goneMax }) => goneMax))
-    all.push(...expect.flatMap((each) => (each.kind === 'progress' ? CALM * each.within : [])));
+function calmOf({ duration, expect }: Scenario, { progress }: Hunting): Duration | undefined {
+  const all = expect.flatMap((each) => {
+    if (each.kind === 'recovers') return each.within + RECOVERED * duration;
+    // A longer limit would leave no time for faults.
+    return each.kind === 'progress' && 2 * each.within <= duration ? CALM * each.within : [];
+  });
   for (const expectation of expect) {
     const [keyword, spec] = keywordAndDataOf(expectation) ?? [];
     const calm = keyword?.calmAtEnd?.(spec, duration);
@@ -277,10 +273,10 @@ const largest = (d: Distribution): number => {
 };
 
 /** Whether the file expects the group to make progress or converge, which it cannot if too many nodes stay down. */
-const mustStayAvailable = ({ clients, expect }: Scenario, group: string): boolean =>
+const mustStayAvailable = ({ clients, expect }: Scenario, group: string, { goneMax }: Assumptions): boolean =>
   expect.some(
     (each) =>
-      (each.kind === 'converges' && each.group === group) ||
+      (each.kind === 'converges' && each.group === group && goneMax !== undefined) ||
       (each.kind === 'progress' &&
         clients.some(({ name, target }) => name === each.client && target === group)),
   );
@@ -293,10 +289,8 @@ function goneMaxOf(
 ): number {
   const stuck = clients.some(({ target, balance }) => target === name && balance.kind === 'pinned');
   const changes = faults.some(({ action }) => action.kind === 'request');
-  // With nodes missing, the system may never be as fast as `recovers` expects. A liveness condition may need every node.
-  const needsAll = expect.some(
-    ({ kind }) => kind === 'recovers' || (kind === 'eventually' && assumed.goneMax === undefined),
-  );
+  // With nodes missing, the system may never be as fast as `recovers` expects.
+  const needsAll = expect.some(({ kind }) => kind === 'recovers');
   const { goneMax = 'minority' } = assumed;
   const minority = Math.max(0, count - Math.floor(count / 2) - 1);
   return stuck || changes || needsAll ? 0 : goneMax === 'minority' ? minority : Math.min(goneMax, minority);

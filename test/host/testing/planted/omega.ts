@@ -11,7 +11,7 @@ export const omega: Protocol = {
       name: 'omega',
       messages: messages<{ kind: 'beat' | 'tick' | 'suspect' }>(),
       eventually: ['one-leader'],
-      assumes: () => ({ goneMax: 'minority', clockDriftMax: 0.1 }),
+      assumes: () => ({ clockDriftMax: 0.1 }),
       init(_, ctx) {
         ctx.setTimer({ kind: 'tick' }, 50e6);
         ctx.setTimer({ kind: 'suspect' }, 200e6);
