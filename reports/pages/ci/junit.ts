@@ -2,9 +2,10 @@
  * Formats results as JUnit XML, compatible with Jenkins (xunit plugin, junit-10.xsd) and Maven Surefire.
  *
  * Each scenario is a test suite, and each check a test case. FAIL becomes a `failure`, and INCONCLUSIVE an `error`.
- * Durations are 0, so that the same run produces the same file.
+ * The checks of a scenario share its runs, so each gets an equal part of its time. Tools that add them up then show the whole.
  */
 import type { Verdict } from '../../../src/analysis/verdict.js';
+import { sumOf } from '../../../src/kernel/collect.js';
 import { escapeHtml } from '../escape-html.js';
 import { type Check, type Suite, verdictOf } from './suite.js';
 
@@ -12,7 +13,7 @@ export function junitOf(suites: readonly Suite[]): string {
   const all = suites.flatMap(({ checks }) => checks);
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuites${attributes({ name: 'foretell', ...counts(all), time: '0' })}>`,
+    `<testsuites${attributes({ name: 'foretell', ...counts(all), time: timeOf(sumOf(suites, ({ elapsed_s = 0 }) => elapsed_s)) })}>`,
     ...suites.flatMap(suiteLines),
     '</testsuites>',
     '',
@@ -20,9 +21,9 @@ export function junitOf(suites: readonly Suite[]): string {
 }
 
 function suiteLines(suite: Suite): readonly string[] {
-  const { checks, title, properties, warnings } = suite;
+  const { checks, title, properties, warnings, elapsed_s = 0 } = suite;
   return [
-    ` <testsuite${attributes({ name: title, ...counts(checks), skipped: '0', time: '0' })}>`,
+    ` <testsuite${attributes({ name: title, ...counts(checks), skipped: '0', time: timeOf(elapsed_s) })}>`,
     '  <properties>',
     ...[['file', suite.file] as const, ...properties].map(
       ([name, value]) => `   <property${attributes({ name, value })}/>`,
@@ -34,8 +35,8 @@ function suiteLines(suite: Suite): readonly string[] {
   ];
 }
 
-function caseLines({ file }: Suite, { name, problems }: Check): readonly string[] {
-  const head = `  <testcase${attributes({ name, classname: classOf(file), time: '0' })}`;
+function caseLines({ file, checks, elapsed_s = 0 }: Suite, { name, problems }: Check): readonly string[] {
+  const head = `  <testcase${attributes({ name, classname: classOf(file), time: timeOf(elapsed_s / checks.length) })}`;
   if (problems.length === 0) return [`${head}/>`];
   // Report only the worst result of each case, because JUnit tools count cases and not problems.
   const verdict = verdictOf({ name, problems });
@@ -57,6 +58,9 @@ function caseLines({ file }: Suite, { name, problems }: Check): readonly string[
     '  </testcase>',
   ];
 }
+
+/** Both schemas allow three decimals at most. */
+const timeOf = (seconds: number): string => String(Number(seconds.toFixed(3)));
 
 /** Converts a file path to a class name. Slashes become dots, so that JUnit tools show folders as packages. */
 const classOf = (file: string): string =>

@@ -2,7 +2,7 @@
  * The result of a command for CI systems: checks that passed, failed or were inconclusive, with explanations.
  *
  * JUnit files, annotations and step summaries are all derived from this structure, so that they agree. It is plain data
- * and depends only on the result.
+ * and, apart from the elapsed time, depends only on the result.
  */
 
 import type { Advised } from '../../../src/analysis/results/advice.js';
@@ -21,6 +21,8 @@ export interface Suite {
   /** Warnings about limits of the result, such as missing coverage. */
   readonly warnings: readonly string[];
   readonly properties: readonly (readonly [name: string, value: string])[];
+  /** The wall-clock time that the command spent on the file, if it is known. */
+  readonly elapsed_s?: number;
   /** The command that reproduces the result, if there is one. */
   readonly rerun?: string;
   /** Collapsed tables. */

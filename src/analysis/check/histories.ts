@@ -15,6 +15,7 @@ import { isOwnKeys } from '../history/own-keys.js';
 import { orderedVersions } from '../history/version-order.js';
 import type { RunRecord } from '../run-record.js';
 import { checkConsistency, checkStaleness } from './consistency.js';
+import { asKafkaStep, wrongResultIn } from './counting/kafka/of-run.js';
 import { checkCounting } from './counting.js';
 import {
   type CheckedClients,
@@ -139,8 +140,11 @@ export function evaluateCounting(
   evidence: HistoryEvidence,
 ): Evaluation {
   return evaluateHistory(client, evidence, (_, history): Outcome => {
-    const operations = checker === 'pn-counter' ? withFinal(history, client) : history.map(operationOf);
-    const result = checkCounting(operations, checker);
+    const own = checker === 'pn-counter' ? withFinal(history, client) : history.map(operationOf);
+    const explanation = checker === 'kafka' ? wrongResultIn(own) : undefined;
+    if (explanation !== undefined) return { verdict: 'inconclusive', checked: 0, explanation, window: [] };
+    const operations = checker === 'kafka' ? own.map(asKafkaStep) : own;
+    const result = checkCounting(operations, checker, { seeks: true });
     const [failure] = result.failures;
     const outcome = withIndices({ ...result, ...(failure !== undefined && { failure }) }, operations);
     return { ...outcome, isIdle: result.verdict === 'inconclusive' && result.isIdle };

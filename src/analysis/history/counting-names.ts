@@ -61,6 +61,7 @@ export const EXPECTED_COUNTING_CHECKERS = [
   'pn-counter',
   'total-queue',
   'unique-ids',
+  'kafka',
 ] as const;
 
 export type ExpectedCountingChecker = (typeof EXPECTED_COUNTING_CHECKERS)[number];

@@ -42,6 +42,12 @@ export function beginCi(files: readonly string[], options: CiOptions): void {
 export const sourceOf = (file: string): string | undefined =>
   existsSync(file) ? readFileSync(file, 'utf8') : undefined;
 
+/** Adds the time since `began`, a value of `performance.now()`. */
+export const timedSince = (began: number, suite: Suite): Suite => ({
+  ...suite,
+  elapsed_s: (performance.now() - began) / 1000,
+});
+
 /** Writes the JUnit file if requested, and adds annotations and a step summary when running in GitHub Actions. */
 export function reportToCi(suites: readonly Suite[], options: CiOptions): void {
   if (options.junit !== undefined) writeFile(options.junit, junitOf(suites), replacingOf(options));

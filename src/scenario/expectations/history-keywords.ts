@@ -36,6 +36,7 @@ const FINAL_READS: Partial<Record<Name, FinalReads>> = {
   counter: 'at once',
   'set-full': 'after convergence',
   'pn-counter': 'after convergence',
+  kafka: 'after convergence',
   'no-lost-updates': 'after convergence',
 };
 
@@ -96,7 +97,8 @@ function unsupportedOperation(
   group: Group,
   groups: Groups,
 ): Misuse | undefined {
-  const known = COUNTING_FUNCTIONS[name];
+  // Simulated clients keep no position in a log, so they neither assign nor subscribe.
+  const known = name === 'kafka' ? ['send', 'poll'] : COUNTING_FUNCTIONS[name];
   for (const { name: other, operations = [], checkedAs = [] } of sharing(group, groups)) {
     const unsupported = operations.find((_, i) => !known.includes(checkedAs[i]!));
     if (unsupported !== undefined)
@@ -123,7 +125,7 @@ const SESSION_GUARANTEES = [
   ),
 ];
 
-/** Checkers for sets, queues, counters and unique ids, defined as in Jepsen. */
+/** Checkers for sets, queues, counters, unique ids and logs, defined as in Jepsen. */
 const COUNTING_CHECKERS = [
   counting(
     'set-full',
@@ -144,6 +146,10 @@ const COUNTING_CHECKERS = [
   counting(
     'unique-ids',
     'No identifier is returned twice. This matches the Jepsen checker of the same name.',
+  ),
+  counting(
+    'kafka',
+    'Each key is a log that loses, duplicates and reorders no message, as in Jepsen’s Kafka workload. A `send` returns the offset of its value. A `poll` returns consecutive messages from any offset on, as a list of `[offset, value]`.',
   ),
 ];
 

@@ -18,7 +18,18 @@ import { ReadAhead } from '../world/read-ahead.js';
 import type { ClientGroup } from './client-group.js';
 
 /** Operations without a value; all others carry a unique one. */
-const WITHOUT_VALUE = ['read', 'get', 'request', 'dequeue', 'generate', 'pop', 'peek', 'acquire', 'release'];
+const WITHOUT_VALUE = [
+  'read',
+  'get',
+  'request',
+  'dequeue',
+  'generate',
+  'pop',
+  'peek',
+  'poll',
+  'acquire',
+  'release',
+];
 
 const KEYS_MAX = 64;
 

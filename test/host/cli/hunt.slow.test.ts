@@ -271,6 +271,8 @@ test('--for limits the duration of a hunt', () => {
 
 test('--junit writes the failure as XML, and --shrink-for ends shrinking early', () => {
   const { result } = hunt(forgetful, '--junit', 'hunt.xml', '--shrink-for', '1ms', '--out', 'hasty');
-  expect(readFileSync(join(DIR, 'hunt.xml'), 'utf8')).toMatch(/<failure [^>]*linearizable/);
+  const xml = readFileSync(join(DIR, 'hunt.xml'), 'utf8');
+  expect(xml).toMatch(/<failure [^>]*linearizable/);
+  expect(Number(/<testcase [^>]*time="(.*?)"/.exec(xml)![1])).toBeGreaterThan(0);
   expect(result.failures[0]!.minimal!.finished).toBe(false);
 });

@@ -36,6 +36,8 @@ export interface CountingOptions {
   readonly faults?: readonly RecordedFault[];
   /** Looks up an additional field of an operation's events, such as `redelivered`, or the `value` of its completion. */
   readonly fieldOf?: (operation: Operation, name: string) => Json | undefined;
+  /** For `kafka`: whether each poll may begin at any offset. */
+  readonly seeks?: boolean;
   /** For `lag`: the longest time that a message may wait, in ns. */
   readonly lagMax?: number;
   /** For `long-fork`: the number of keys per read. Defaults to the number of keys in the first read. */

@@ -44,7 +44,7 @@ export const kafka: CountingChecker = {
     const anomalies = [
       ...partitions.flatMap(contentAnomalies),
       ...missing.flatMap(({ lost }) => lost),
-      ...orderAnomalies(steps, byKey),
+      ...orderAnomalies(steps, byKey, options.seeks),
     ];
     const violations = anomalies.filter(({ allowed }) => !allowed);
     const all = byName(anomalies);
@@ -59,7 +59,7 @@ export const kafka: CountingChecker = {
     };
     return {
       verdict: violations.length > 0 ? 'fail' : reason === undefined ? 'pass' : 'inconclusive',
-      ...(reason !== undefined && { reason }),
+      ...(reason !== undefined && { reason, isIdle: true as const }),
       checked,
       map: {
         'acknowledged-count': messages.filter(({ sends }) => sends[0]?.by.outcome === 'ok').length,
@@ -116,7 +116,11 @@ interface Client {
 const SKIPPED_MAX = 32;
 
 /** Checks that each process polls every partition in order and without gaps, and that its sends arrive in order. */
-function orderAnomalies(steps: readonly Step[], partitions: ReadonlyMap<string, Partition>): Anomaly[] {
+function orderAnomalies(
+  steps: readonly Step[],
+  partitions: ReadonlyMap<string, Partition>,
+  seeks = false,
+): Anomaly[] {
   const clients = new Map<number | string, Client>();
   const found: Anomaly[] = [];
   for (const step of steps) {
@@ -136,7 +140,7 @@ function orderAnomalies(steps: readonly Step[], partitions: ReadonlyMap<string, 
     if (f === 'send' && outcome === 'fail') continue;
     for (const [key, messages] of step.messages) {
       const wasMoved = f === 'poll' && step.rebalanced.includes(key);
-      let previous = client.last[f].get(key);
+      let previous = seeks && f === 'poll' ? undefined : client.last[f].get(key);
       for (const next of messages) {
         const anomaly = previous && between(previous, next, partitions.get(key)!);
         const allowed = f === 'poll' && (client.subscribed || client.movable.has(key));

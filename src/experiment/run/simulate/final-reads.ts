@@ -40,7 +40,7 @@ const PATIENCE_MIN: Duration = 60 * SECOND;
 const DESTROYING: readonly string[] = ['crash', 'outage'];
 
 /** The reads that return a whole object. */
-const WHOLE_READS: readonly string[] = ['read', 'r', 'get'];
+const WHOLE_READS: readonly string[] = ['read', 'r', 'get', 'poll'];
 
 export interface EndingRun {
   readonly world: World;

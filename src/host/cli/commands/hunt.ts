@@ -15,7 +15,7 @@ import type { Runner } from '../../../experiment/run/runs.js';
 import { assumptionsOf } from '../../../scenario/assumptions.js';
 import { withRecurrences } from '../../files/regressions.js';
 import { openForHunt } from '../../files/scenario-file.js';
-import { type CiOptions, sourceOf } from '../ci.js';
+import { type CiOptions, sourceOf, timedSince } from '../ci.js';
 import { eachFile } from '../each-file.js';
 import { UsageError } from '../exit.js';
 import { openCheckpoints } from '../hunt/checkpoint.js';
@@ -45,8 +45,9 @@ const VARIED = 'Each run draws its own faults, and may vary the load and the par
 export const hunt = (files: readonly string[], options: HuntCommandOptions): Promise<number> =>
   // The time limit of a hunt applies to the search in each file, and not to shrinking.
   eachFile(files, { ...options, for: undefined }, async (file, runner, first) => {
+    const began = performance.now();
     const result = await huntFile(file, options, runner, first);
-    return { verdict: result.verdict, suite: suiteOfHunt(result, sourceOf(file)) };
+    return { verdict: result.verdict, suite: timedSince(began, suiteOfHunt(result, sourceOf(file))) };
   });
 
 async function huntFile(

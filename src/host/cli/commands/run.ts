@@ -9,7 +9,7 @@ import type { Runner } from '../../../experiment/run/runs.js';
 import { type Concluded, runScenario, type ScenarioRequest } from '../../../experiment/run-scenario.js';
 import { codeOf } from '../../../scenario/source.js';
 import { openScenario } from '../../files/scenario-file.js';
-import { type CiOptions, sourceOf } from '../ci.js';
+import { type CiOptions, sourceOf, timedSince } from '../ci.js';
 import { eachFile } from '../each-file.js';
 import { UsageError } from '../exit.js';
 import { createOutput, type Version } from '../output.js';
@@ -32,8 +32,10 @@ export const run = (files: readonly string[], options: RunCommandOptions): Promi
   eachFile(files, options, async (file, runner, first) => {
     // A search must not use up the time that later files need for their verdicts.
     const advice = options.advice === true && (options.for === undefined || file === files.at(-1));
+    const began = performance.now();
     const data = await runFile(file, { ...options, advice }, runner, first);
-    return data && { verdict: data.result.verdict, suite: suiteOfRun(file, data, sourceOf(file)) };
+    if (data === undefined) return undefined;
+    return { verdict: data.result.verdict, suite: timedSince(began, suiteOfRun(file, data, sourceOf(file))) };
   });
 
 const placeOf = (folders: ResultFolders, { seeds, digest }: Result): Place =>

@@ -22,6 +22,15 @@ test('several scenarios are suites of one file, counted together', () => {
   expect(misfits(JENKINS, readXml(junitOf([])))).toEqual([]);
 });
 
+test('the checks of a scenario share its time, and the scenarios add up', () => {
+  const checks = ['a', 'b'].map((name) => ({ name, problems: [] }));
+  const root = readXml(junitOf([1234.5678, 3].map((elapsed_s) => ({ ...all[0]!, checks, elapsed_s }))));
+  const [, second] = root.children;
+  const times = [root, second!, ...second!.children.slice(1)].map(({ attributes }) => attributes.time);
+  expect(times).toEqual(['1237.568', '3', '1.5', '1.5']);
+  expect(misfits(JENKINS, root)).toEqual([]);
+});
+
 test('control: a schema violation is detected', () => {
   const xml = junitOf(all);
   const broken: readonly (readonly [string, string])[] = [
