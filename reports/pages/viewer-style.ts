@@ -1,10 +1,10 @@
-/** The style sheet of the viewer of a counterexample. Each row has its dot at the height `--dot`. */
+/** The style sheet of the viewer of a counterexample. Each row has its dot at the height `--dot`, and arrows end `--gap` before its middle. */
 export const VIEWER_STYLE = `
-.viewer { --dot: 14px; --width: calc(var(--lane) * var(--lanes)); margin: 1rem 0; font-size: .85rem; container-type: inline-size; }
+.viewer { --dot: 14px; --gap: 14px; margin: 1rem 0; font-size: .85rem; container-type: inline-size; }
 .viewer fieldset { display: flex; flex-wrap: wrap; gap: .1rem .9rem; margin: .3rem 0; padding: 0; border: 0; }
 .viewer legend { float: left; width: 3.4rem; padding: 0; font-weight: 600; }
-.viewer .panes { display: flex; gap: 1rem; align-items: start; }
-.viewer .steps { flex: 1; min-width: 0; display: grid; grid-template-columns: var(--width) minmax(18rem, 1fr);
+.viewer .panes { --lane: var(--widest); --width: calc(var(--lane) * var(--lanes)); display: flex; gap: 1rem; align-items: start; }
+.viewer .steps { flex: 1; min-width: 0; display: grid; grid-template-columns: var(--width) minmax(12rem, 1fr);
   max-height: 85vh; overflow: auto; border: 1px solid var(--line); border-radius: .4rem; align-content: start; grid-auto-rows: max-content; }
 .viewer .lanes { grid-area: 1 / 1 / 2 / 3; display: flex; align-items: end; position: sticky; top: 0; z-index: 2; padding: .3rem 0;
   background: var(--paper); border-bottom: 1px solid var(--line); }
@@ -20,13 +20,15 @@ export const VIEWER_STYLE = `
 .viewer .row label:has(:checked) { background: color-mix(in srgb, var(--link) 14%, var(--paper)); }
 .viewer .dots { flex: 0 0 var(--width); position: relative;
   background: linear-gradient(90deg, #0000 calc(50% - 1px), var(--line) 0 calc(50% + 1px), #0000 0) 0 0 / var(--lane); }
+.viewer :is(.dots i, svg) { left: calc((var(--at) + .5) * var(--lane)); }
 .viewer .dots i { position: absolute; z-index: 1; top: var(--dot); translate: -50% -50%; width: 22px; border-radius: 11px;
   font: 600 11px/20px system-ui, sans-serif; text-align: center; background: var(--paper); border: 1px solid var(--ink); }
 .viewer .fault i { border-radius: 2px; }
 .viewer .witness i { color: var(--paper); background: var(--fail); border-color: var(--fail); }
 .viewer .witness time { color: var(--fail); font-weight: 600; }
-.viewer svg { grid-column: 1; position: relative; top: var(--dot); width: var(--width); height: 100%; min-height: 1px; contain: size;
+.viewer svg { grid-column: 1; position: relative; top: var(--dot); width: max(1px, var(--across) * var(--lane) - var(--gap)); height: 100%; min-height: 1px; contain: size;
   overflow: visible; pointer-events: none; color: var(--link); }
+.viewer .leftward { translate: var(--gap); }
 .viewer line { stroke: currentColor; stroke-width: 1.3; }
 .viewer text { fill: currentColor; font-size: 10px; text-anchor: middle; dominant-baseline: central; }
 .viewer .delayed { color: var(--inconclusive); } .viewer .delayed line { stroke-width: 2.2; }
@@ -38,5 +40,8 @@ export const VIEWER_STYLE = `
 .viewer aside li { position: relative; padding-left: 1em; text-indent: -1em; }
 .viewer mark { position: absolute; inset: 0; background: color-mix(in srgb, var(--inconclusive) 22%, #0000); }
 @container (max-width: 58rem) { .viewer .panes { display: block; } .viewer .steps { max-height: 60vh; } .viewer aside { margin-top: .5rem; } }
+@container (max-width: 42rem) { .viewer .panes { --lane: 26px; } .viewer .lanes b { writing-mode: vertical-rl; line-height: var(--lane); }
+  .viewer .row label { display: grid; grid-template: auto 1fr / var(--width) auto 1fr; gap: 0 .3rem; }
+  .viewer .dots { grid-row: 1 / 3; } .viewer .row label > span:last-child { grid-column: 2 / 4; margin-top: 0; overflow-wrap: anywhere; } }
 @media print { .viewer .steps { max-height: none; } .viewer :is(fieldset, aside, input) { display: none; } }
 `;

@@ -11,14 +11,11 @@ import { VIEWER_STYLE } from './viewer-style.js';
 /** Widths in pixels. The lanes share `all`, as far as their limits allow. */
 const LANE = { min: 26, max: 76, all: 320 };
 const LETTER_WIDTH = 8;
-/** The head of an arrow stays this far from the middle of its step's dot. */
-const HEAD_GAP = 14;
 
 /** What the rows of one viewer share. */
 interface Layout {
   readonly nodes: readonly string[];
   readonly keys: readonly string[];
-  readonly lane: number;
   /** A recorded history may have no timestamps. */
   readonly hasTimes: boolean;
 }
@@ -29,10 +26,10 @@ export function viewerHtml(chain: Chain): string {
   const nodes = inOrder(chain.flatMap((step) => (step.isFault ? [] : nodesOf(step))));
   const keys = inOrder(chain.flatMap(({ key }) => key ?? []));
   const lane = Math.max(LANE.min, Math.min(LANE.max, Math.floor(LANE.all / nodes.length)));
-  const layout = { nodes, keys, lane, hasTimes: chain.some(({ time_s }) => time_s !== 0) };
+  const layout = { nodes, keys, hasTimes: chain.some(({ time_s }) => time_s !== 0) };
   const isNarrow = nodes.some(({ length }) => length * LETTER_WIDTH > lane);
   return [
-    `<form class="viewer" style="--lane:${lane}px;--lanes:${nodes.length}">`,
+    `<form class="viewer" style="--widest:${lane}px;--lanes:${nodes.length}">`,
     `<style>${VIEWER_STYLE}${rulesOf(chain, layout)}</style>`,
     `<p>${escapeHtml(titleOf(chain))}. Choose a step, and move with the arrow keys.</p>`,
     filterHtml('Node', nodes),
@@ -72,7 +69,7 @@ function filterHtml(name: string, options: readonly string[]): string {
 
 function rowHtml(step: ChainStep, index: number, layout: Layout): string {
   const { time_s, text, key, difference, omittedBefore, isWitness, isFault } = step;
-  const { nodes, keys, lane, hasTimes } = layout;
+  const { nodes, keys, hasTimes } = layout;
   const involved = isFault ? nodes : nodesOf(step);
   const classes = [
     'row',
@@ -83,7 +80,7 @@ function rowHtml(step: ChainStep, index: number, layout: Layout): string {
   ];
   const dots = step.nodes
     .filter((node) => nodes.includes(node))
-    .map((node) => `<i style="left:${(nodes.indexOf(node) + 0.5) * lane}px">${index + 1}</i>`);
+    .map((node) => `<i style="--at:${nodes.indexOf(node)}">${index + 1}</i>`);
   const notes = [
     difference && `≠ ${difference}`,
     omittedBefore && `${gapText(omittedBefore)} before this one`,
@@ -104,16 +101,18 @@ function rowHtml(step: ChainStep, index: number, layout: Layout): string {
 function arrowHtml(
   { from, to, sentIn, fate }: ChainStep['messages'][number],
   index: number,
-  { nodes, lane }: Layout,
+  { nodes }: Layout,
 ): string {
-  const [x1, target] = [from, to].map((node) => (nodes.indexOf(node) + 0.5) * lane) as [number, number];
+  const [source, target] = [nodes.indexOf(from), nodes.indexOf(to)];
   const isSloped = fate !== 'lost' && sentIn > 0 && sentIn <= index;
-  const x2 = target - Math.sign(target - x1) * (fate === 'lost' ? lane / 3 : HEAD_GAP);
   const rows = isSloped ? `${sentIn + 1}/${index + 2}` : `${index + 2};height:1px`;
+  const [x1, x2] = target < source ? ['100%', '0'] : ['0', from === to ? '0' : '100%'];
   const line = `<line x1="${x1}" y1="0" x2="${x2}" y2="100%"/>`;
-  const end = fate === 'lost' ? '×' : from === to ? '' : target > x1 ? '▶' : '◀';
+  const end = fate === 'lost' ? '×' : from === to ? '' : target > source ? '▶' : '◀';
   const head = `<text x="${x2}" y="100%">${end}</text>`;
-  return `<svg class="${from === to ? 'span' : fate}" style="grid-row:${rows}" aria-hidden="true">${line}${head}</svg>`;
+  const classes = `${from === to ? 'span' : fate}${target < source ? ' leftward' : ''}`;
+  const place = `--at:${Math.min(source, target)};--across:${Math.abs(target - source)};grid-row:${rows}`;
+  return `<svg class="${classes}" style="${place}" aria-hidden="true">${line}${head}</svg>`;
 }
 
 /** Each version of a node's state is written once, with the steps at which it is shown. */

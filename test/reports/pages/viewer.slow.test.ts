@@ -43,6 +43,16 @@ clients:
       - { at: 40ms, f: peek, key: a, to: db/2 }
 faults: [{ at: 25ms, for: 10ms, partition: "split(db/1, db/2)", pinned: true }]
 expect: [linearizable(app)]`,
+  'replica.yaml': `duration: 300ms
+nodes: { db: { model: database, count: 2, params: { replication: async } } }
+clients:
+  app:
+    target: db
+    schedule:
+      - { at: 30ms, f: write, key: a, value: 9, to: db/1 }
+      - { at: 60ms, f: read, key: a, to: db/2 }
+faults: [{ at: 25ms, for: 100ms, partition: "split(db/1, db/2)", pinned: true }]
+expect: [linearizable(app)]`,
   'stale.jsonl': [
     { process: 0, type: 'invoke', f: 'raise', value: 3 },
     { process: 0, type: 'ok', f: 'raise', value: 3 },
@@ -105,6 +115,13 @@ describe.runIf(executablePath)('the viewer', () => {
       expect(Math.abs(line.y + line.height - (to.y + to.height / 2))).toBeLessThan(4);
     });
 
+    test('has the text of a step beside the diagram on a phone', async () => {
+      await page.setViewportSize({ width: 390, height: 850 });
+      const { x, width } = (await rowsOf(page).first().locator('span').last().boundingBox())!;
+      expect(width).toBeGreaterThan(150);
+      expect(x + width).toBeLessThan(390);
+    });
+
     test('filters by key and by node', async () => {
       const texts = async () => (await rowsOf(page).allInnerTexts()).join('\n');
       expect(await texts()).toContain('raise 8');
@@ -127,6 +144,17 @@ describe.runIf(executablePath)('the viewer', () => {
     expect(foretell('replay', 'out/copies/latest', '--no-report').stderr).toContain(
       'reproduced the recorded run',
     );
+  });
+
+  test('keeps the chosen step in the page of `foretell open`, while further runs arrive', async () => {
+    expect(foretell('open', 'replica.yaml', '--out', 'page.html').status).toBe(0);
+    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+    await page.goto(pathToFileURL(join(folder, 'page.html')).href);
+    await rowsOf(page).nth(3).click();
+    const basis = await page.locator('#basis').innerText();
+    await page.locator('#basis', { hasNotText: basis }).waitFor();
+    await page.keyboard.press('ArrowDown');
+    expect(await stateOf(page)).toContain('State after step 5');
   });
 
   test('shows a recorded history', async () => {

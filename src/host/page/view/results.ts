@@ -52,13 +52,21 @@ export function createResults() {
 
 type Section = ReturnType<typeof sectionsOf>[number];
 
-/** Replaces the sections, and preserves whether each one is expanded or collapsed. */
+/** The markup from which each section was made. */
+const markups = new WeakMap<Element, string>();
+
+/** Replaces the sections that have changed. The others keep their state, such as the chosen step of a counterexample. */
 function showSections(parent: HTMLElement, sections: readonly Section[], isOpen: boolean): void {
   const elements = sections.map(({ id, title, blocks }) => {
+    const markup = writeBlocks(blocks);
+    const shown = parent.querySelector<HTMLDetailsElement>(`#section-${id}`);
+    if (shown && markups.get(shown) === markup) return shown;
     const details = html('details', { id: `section-${id}` }, html('summary', {}, title));
-    details.insertAdjacentHTML('beforeend', writeBlocks(blocks));
-    details.open = parent.querySelector<HTMLDetailsElement>(`#${details.id}`)?.open ?? isOpen;
+    details.insertAdjacentHTML('beforeend', markup);
+    details.open = shown?.open ?? isOpen;
+    markups.set(details, markup);
     return details;
   });
-  refill(parent, elements);
+  if (elements.length !== parent.children.length || elements.some((each, i) => each !== parent.children[i]))
+    refill(parent, elements);
 }
