@@ -5,6 +5,7 @@ import { checkCounting } from '../../../src/analysis/check/counting.js';
 import type { SessionResult } from '../../../src/analysis/check/guarantee.js';
 import { checkLinearizable } from '../../../src/analysis/check/linearizability.js';
 import { specificationOf } from '../../../src/analysis/check/objects/index.js';
+import { defineSpecification } from '../../../src/analysis/check/objects/own.js';
 import { checkSessionGuarantee } from '../../../src/analysis/check/session-guarantees.js';
 import { checkTransactions } from '../../../src/analysis/check/transactions.js';
 import type { CountingCheckerName } from '../../../src/analysis/history/counting-names.js';
@@ -65,6 +66,20 @@ describe('linearizability', () => {
     );
   });
 
+  test('of a user’s specification', () => {
+    const object = objects.atomicRegister(false, true);
+    const own = defineSpecification<Json>({
+      name: 'own',
+      initial: null,
+      operations: { write: (_, input) => ({ state: input }), read: (state) => ({ output: state }) },
+    });
+    const shape = { clients: 4, operations: 16, infoPercent: 15 };
+    expectCompleteWitnesses(
+      (random) => withOneResponseChanged(atomicHistory(shape, random, object), random, object()),
+      (operations) => checkLinearizable(operations, own),
+    );
+  });
+
   test('of a mutex', () => {
     const draw = (random: Random) => ({
       f: random(2) ? 'acquire' : 'release',
@@ -93,17 +108,22 @@ describe.each(['cas-register', 'list-append'])('on a %s', (object) => {
     expectCompleteWitnesses(draw, (operations) => checkConsistency(operations, name, { object })),
   );
 
-  test('staleness', () => {
-    const bound = { unit: 'versions', limit: 1, inclusive: true } as const;
-    expectCompleteWitnesses(draw, (operations) => checkStaleness(operations, bound, { object }));
+  test.each(['versions', 'time'] as const)('staleness in %s', (unit) => {
+    const bound = { unit, limit: 1, inclusive: true };
+    const timed = (each: Operation) => ({ ...each, invokedAt: 1 + each.start, completedAt: 1 + each.end });
+    expectCompleteWitnesses(
+      (random) => draw(random).map(timed),
+      (operations) => checkStaleness(operations, bound, { object }),
+    );
   });
 });
 
 describe('counting', () => {
+  const fieldOf = ({ id }: Operation, name: string) => (name === 'redelivered' ? id % 3 === 0 : undefined);
   const counted =
     (name: CountingCheckerName): Check =>
     (operations) => {
-      const { verdict, failures } = checkCounting(operations, name, { ...BANK, lagMax: 3e6 });
+      const { verdict, failures } = checkCounting(operations, name, { ...BANK, lagMax: 3e6, fieldOf });
       return { verdict, ...(failures[0] && { failure: failures[0] }) };
     };
 
@@ -111,7 +131,14 @@ describe('counting', () => {
     expectCompleteWitnesses((random) => historyOf(random, draw), counted(name as CountingCheckerName)),
   );
 
-  test.each(['at-least-once', 'at-most-once', 'no-duplicates', 'in-order', 'lag'] as const)('%s', (name) => {
+  test.each([
+    'at-least-once',
+    'at-most-once',
+    'no-duplicates',
+    'duplicates-flagged',
+    'in-order',
+    'lag',
+  ] as const)('%s', (name) => {
     const draw = (random: Random, serial: number) =>
       serial < 4
         ? { f: 'enqueue', input: serial, result: () => serial }

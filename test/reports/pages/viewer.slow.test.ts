@@ -153,6 +153,7 @@ describe.runIf(executablePath)('the viewer', () => {
     await rowsOf(page).nth(3).click();
     const basis = await page.locator('#basis').innerText();
     await page.locator('#basis', { hasNotText: basis }).waitFor();
+    expect(await stateOf(page)).toContain('State after step 4');
     await page.keyboard.press('ArrowDown');
     expect(await stateOf(page)).toContain('State after step 5');
   });

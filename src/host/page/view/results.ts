@@ -52,21 +52,25 @@ export function createResults() {
 
 type Section = ReturnType<typeof sectionsOf>[number];
 
-/** The markup from which each section was made. */
-const markups = new WeakMap<Element, string>();
-
-/** Replaces the sections that have changed. The others keep their state, such as the chosen step of a counterexample. */
+/** Replaces the sections, and preserves whether each one is expanded or collapsed. */
 function showSections(parent: HTMLElement, sections: readonly Section[], isOpen: boolean): void {
   const elements = sections.map(({ id, title, blocks }) => {
-    const markup = writeBlocks(blocks);
-    const shown = parent.querySelector<HTMLDetailsElement>(`#section-${id}`);
-    if (shown && markups.get(shown) === markup) return shown;
     const details = html('details', { id: `section-${id}` }, html('summary', {}, title));
-    details.insertAdjacentHTML('beforeend', markup);
-    details.open = shown?.open ?? isOpen;
-    markups.set(details, markup);
+    details.insertAdjacentHTML('beforeend', writeBlocks(blocks));
+    details.open = parent.querySelector<HTMLDetailsElement>(`#${details.id}`)?.open ?? isOpen;
     return details;
   });
-  if (elements.length !== parent.children.length || elements.some((each, i) => each !== parent.children[i]))
-    refill(parent, elements);
+  const before = parent.querySelector('.viewer');
+  const scrolled = before?.querySelector('.steps')!.scrollTop ?? 0;
+  refill(parent, elements);
+  const after = parent.querySelector('.viewer');
+  if (before && after?.isEqualNode(before)) resume(after, before, scrolled);
+}
+
+/** Further runs repeat the counterexample, so its reader stays at the chosen step, with the same filters. */
+function resume(viewer: Element, former: Element, scrolled: number): void {
+  const inputs = viewer.querySelectorAll('input');
+  for (const [i, { checked }] of [...former.querySelectorAll('input')].entries())
+    inputs[i]!.checked = checked;
+  viewer.querySelector('.steps')!.scrollTop = scrolled;
 }
