@@ -18,6 +18,7 @@ const ACTIONS = {
   drift: CAPACITY,
   'wandering queue': CAPACITY,
   'deferred work': LONGER,
+  'remaining load': 'Use the `duration` that the output suggests, or `continue: false`.',
   'too short': LONGER,
   'rare episode': LONGER,
   'near collapse': 'Lower the load, or limit the retries.',

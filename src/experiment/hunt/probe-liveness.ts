@@ -13,7 +13,7 @@ export function countsAllNodes(scenario: Scenario, models: Models, name: string)
     return false;
   return scenario.expect.some((expectation) => {
     if (expectation.kind !== 'eventually' || expectation.group !== name) return false;
-    const at = expectation.within;
+    const at: number = expectation.within;
     const breaksIt = (index: number) => {
       const action = { kind: 'crash', nodes: nodeOf({ name }, index), disk: undefined } as const;
       const faults = [{ text: '', at, duration: undefined, action }];

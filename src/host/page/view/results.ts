@@ -61,7 +61,7 @@ function showSections(parent: HTMLElement, sections: readonly Section[], isOpen:
     return details;
   });
   const before = parent.querySelector('.viewer');
-  const scrolled = before?.querySelector('.steps')!.scrollTop ?? 0;
+  const scrolled = before?.querySelector('.steps')?.scrollTop ?? 0;
   refill(parent, elements);
   const after = parent.querySelector('.viewer');
   if (before && after?.isEqualNode(before)) resume(after, before, scrolled);
