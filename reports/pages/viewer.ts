@@ -103,7 +103,8 @@ function arrowHtml(
   index: number,
   { nodes }: Layout,
 ): string {
-  const [source, target] = [nodes.indexOf(from), nodes.indexOf(to)];
+  const source = nodes.indexOf(from);
+  const target = nodes.indexOf(to);
   const isSloped = fate !== 'lost' && sentIn > 0 && sentIn <= index;
   const rows = isSloped ? `${sentIn + 1}/${index + 2}` : `${index + 2};height:1px`;
   const [x1, x2] = target < source ? ['100%', '0'] : ['0', from === to ? '0' : '100%'];
