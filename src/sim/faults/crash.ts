@@ -51,11 +51,14 @@ export const crash = hitsNodes<Crash>({
     const nodes = withinLimit(world, matching, downMax);
     if (nodes.length === 0) return undefined;
     if (graceful) return stopGracefully(world, nodes);
-    const records = nodes.map((node) => ({
-      node: node.name,
-      lost: crashNode(world, node, (disk ?? node.disk.settings.onCrash) === 'tear' ? draw() : 0),
-    }));
-    const crashed = remember(nodes);
+    const records: NonNullable<Leftovers['records']>[number][] = [];
+    // The crash of a machine ends its pods, which may be among the nodes.
+    const crashed = nodes.flatMap((node) => {
+      if (node.mode === 'down') return [];
+      const keep = (disk ?? node.disk.settings.onCrash) === 'tear' ? draw() : 0;
+      records.push({ node: node.name, lost: crashNode(world, node, keep) });
+      return remember([node]);
+    });
     const stillDown = () =>
       crashed.filter(({ node, incarnation }) => node.mode === 'down' && node.incarnation === incarnation);
     return {
