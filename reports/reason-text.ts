@@ -35,6 +35,8 @@ export function reasonText(reason: Reason): string {
       return `${reasonFact(reason)}. Add capacity, or follow it further with --set effort=4`;
     case 'rare episode':
       return `the ${reason.name} at ${reason.group} comes about every ${roughTime(reason.every_s)}, and no run could follow it to its end. To reach it, use --set duration=${reason.durationNeeded_s}s, or raise effort, as in --set effort=4`;
+    case 'lasting episode':
+      return lastingEpisodeText(reason);
     case 'near collapse':
       return `a queue at ${reason.group} that chance builds up takes the system down after about ${roughTime(reason.mean_s)} (at least ${roughTime(reason.low_s)}), which is too close to 30 days to decide. Lower the load, or limit the retries`;
     case 'leak':
@@ -194,3 +196,10 @@ export const warningTexts = ({
   ...warnings.map(warningText),
   ...(steadiness?.exempt ?? []).map(exemptText),
 ];
+
+function lastingEpisodeText({ name, group, every_s, followed_s, count }: ReasonOf<'lasting episode'>): string {
+  const sum = count
+    ? `${formatCount(count)} of them overload the system or miss an expectation, which takes about ${roughTime(count * every_s)}`
+    : 'they add up to more than a run could test';
+  return `the ${name} at ${group} comes about every ${roughTime(every_s)}, and its effect had not ended after ${roughTime(followed_s)}. If it never ends, ${sum}. Limit the redeliveries, the retries or the time of that work, or follow it further with --set effort=4`;
+}

@@ -25,6 +25,7 @@ import { entries } from './queue/entries.js';
 import { journalSynced } from './queue/journal.js';
 import { forgetEffects } from './queue/ledger.js';
 import { gauges, measures, monitor } from './queue/measures.js';
+import { storageAllowance } from './queue/meters.js';
 import { mirrorHandlers } from './queue/mirrors.js';
 import { held, onResend, onTick, proceed, start } from './queue/node.js';
 import { appliesWhen, checkParams, params } from './queue/params.js';
@@ -66,6 +67,7 @@ export const queue: Model<Broker> = {
     enqueues(true),
     delivers({ to: ['consumers', 'subscribers'], as: ({ f }) => (COMMANDS.includes(f) ? undefined : f) }),
     deliveryLimits,
+    storageAllowance,
     broker({ commands: COMMANDS, subscriptions: subscriptionsOf, held }),
   ],
   selectors: leaderSelectors(({ term }: State) => term),

@@ -30,7 +30,7 @@ import { MESSAGE_SIZE_EVENTS, rejectsSize } from '../kit/message-size.js';
 import { passQueue } from '../kit/own-queue.js';
 import { callOneOf } from '../kit/routing-demand.js';
 import { checkParams, DEFAULTS_LIKE, holds, params } from './gateway/params.js';
-import { isWindow, type Rule, shareOf, timeFor, tokensOf } from './gateway/rule.js';
+import { allowanceOf, isWindow, type Rule, shareOf, timeFor } from './gateway/rule.js';
 
 export interface State {
   readonly rule: Rule;
@@ -72,7 +72,7 @@ export const gateway: Model<Gateway> = {
     }),
     forwards({ to: ['upstream'], isEven: () => true }),
     scalable(true),
-    allowsBursts((given) => tokensOf(given as Rule)),
+    allowsBursts((given) => allowanceOf({ ...given, delay: given.undelayedBurst } as Rule)),
   ],
   callees: ['named'],
   like: DEFAULTS_LIKE,

@@ -70,6 +70,7 @@ export function briefReason(
   if (main.kind === 'deferred work') return 'runs end before deferred work returns';
   if (main.kind === 'near collapse') return 'it may collapse within 30 days';
   if (main.kind === 'rare episode') return `the ${main.name} was not reached`;
+  if (main.kind === 'lasting episode') return `the effects of the ${main.name} add up`;
   if (main.kind === 'no success') return `no operation of ${main.client} succeeds`;
   if (main.kind === 'overcommitted') return 'a machine runs out of memory';
   if (main.kind === 'leak') return 'runs end before a leak fills the memory';

@@ -27,6 +27,8 @@ export interface EpisodeSpec {
 export interface Episode {
   /** It begins now. `lasts` is its length, if the mechanism knows that. */
   occurred(lasts?: Duration): void;
+  /** The request that was forced to have it has come back, and has it again. */
+  recurred(): void;
   /** It has had this probability of beginning now. Use it in place of `rate`. */
   chanced(probability: number): void;
   /** An attempt that counts towards the threshold has ended. */

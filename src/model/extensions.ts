@@ -182,7 +182,7 @@ export interface Plan {
 /** Declares the plan of a group with these parameters. A run does not discard it as warm-up, and follows it to its end. */
 export const followsPlan = defineTrait<(params: Readonly<Record<string, unknown>>) => Plan>('follows a plan');
 
-/** The tokens or credits whose spent share a meter reports with `spent`. */
+/** The tokens or credits whose spent share a meter reports with `spent`, or any other number of things that work uses up. */
 export interface BurstAllowance {
   /** The name of that meter. */
   readonly meter: string;
@@ -191,6 +191,10 @@ export interface BurstAllowance {
   /** Their number, and how many are added in a second. */
   readonly size: number;
   readonly refill: number;
+  /** Set if the meter reports their use as its own: with `inUse`, or with `completed` if it has a `rate`. */
+  readonly isCapacity?: true;
+  /** Set if each is restored within a time after its use: the parameter that states that time, and its value in ns. */
+  readonly window?: { readonly path: string; readonly length: number };
 }
 
 /** Declares the burst allowance of a group with these parameters. If it would run out long after a run, a verdict tests a smaller one. */

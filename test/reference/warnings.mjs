@@ -21,6 +21,7 @@ const ACTIONS = {
   'remaining load': 'Use the `duration` that the output suggests, or `continue: false`.',
   'too short': LONGER,
   'rare episode': LONGER,
+  'lasting episode': 'Limit the redeliveries, the retries or the time of that work.',
   'near collapse': 'Lower the load, or limit the retries.',
   leak: LONGER,
   'crash loop': LONGER,

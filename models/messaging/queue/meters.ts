@@ -1,8 +1,9 @@
-/** Meters the resources `queue`, `per-key limit` and `consumer slots`. Only the leader reports, so that nothing is counted twice. */
-import type { Meter, MeterSpec } from '../../../src/model/index.js';
+/** Meters the resources `queue`, `per-key limit`, `consumer slots` and `storage`. Only the leader reports, so that nothing is counted twice. */
+import { allowsBursts, type Meter, type MeterSpec } from '../../../src/model/index.js';
 import { keyInData } from '../../kit/key-value.js';
 import { DEATHS, type Effect } from './machine/commands.js';
-import type { Queue, Setup } from './machine/state.js';
+import { lengthOf, type Queue, type Setup } from './machine/state.js';
+import type { Params } from './params.js';
 
 export interface QueueMeters {
   /** The backlog meters, indexed by key class. Classes that can overtake each other have separate backlogs. */
@@ -11,6 +12,8 @@ export interface QueueMeters {
   readonly keyLimits: readonly Meter[];
   /** Present only if some subscription has a limited number of consumer slots. */
   readonly slots: Slots | undefined;
+  /** The only meter of a queue without consumers. Its messages are no backlog, but they use up its `queueLimit`. */
+  readonly storage?: Meter;
 }
 
 interface Slots {
@@ -24,12 +27,30 @@ interface Slots {
   readonly changesSize: boolean;
 }
 
-/** Creates the meters. A queue without consumers only stores messages, so it gets no meters. */
+const STORAGE = 'storage';
+
+const hasLimitedStorage = ({ consumers, subscribers, queueLimit }: Params): boolean =>
+  consumers.length + subscribers.length === 0 && queueLimit > 0 && queueLimit < Infinity;
+
+/** A smaller queue is like the real one only if its messages expire sooner too, and no single value shortens `messageTtl`. */
+export const storageAllowance = allowsBursts((given) => {
+  const params = given as Params;
+  const { queueLimit: size, ttl } = params;
+  if (!hasLimitedStorage(params) || (given.messageTtl as { readonly written: unknown }).written !== '0s') return undefined;
+  const window = ttl < Infinity && { window: { path: 'ttl', length: ttl } };
+  return { meter: STORAGE, path: 'queueLimit', size, refill: 0, isCapacity: true, ...window };
+});
+
+/** Creates the meters. A queue that only stores messages, and has no limit, gets none. */
 export function openMeters(
   { params, seats, subscriptions, classes }: Setup,
   meterOf: (spec: MeterSpec) => Meter,
   changesSize: boolean,
 ): QueueMeters | undefined {
+  if (hasLimitedStorage(params)) {
+    const storage = meterOf({ name: STORAGE, capacity: params.queueLimit });
+    return { queues: [], keyLimits: [], slots: undefined, storage };
+  }
   if (seats.size === 0) return undefined;
   const byClass = (spec: MeterSpec) => [
     meterOf(spec),
@@ -53,10 +74,14 @@ export function openMeters(
 
 /** Counts the effects of one command. Each subscription has its own copy of a message. */
 export function countEffects(
-  { queues, keyLimits, slots }: QueueMeters,
+  { queues, keyLimits, slots, storage }: QueueMeters,
   setup: Setup,
   effects: readonly Effect[],
 ): void {
+  if (storage) {
+    countPublishes(storage, effects);
+    return;
+  }
   for (const effect of effects) {
     if (!('message' in effect)) continue;
     const { kind, message } = effect;
@@ -85,10 +110,19 @@ export function countEffects(
   }
 }
 
+function countPublishes(storage: Meter, effects: readonly Effect[]): void {
+  for (const { kind } of effects) {
+    if (kind === 'published' || kind === 'refused') storage.offered();
+    if (kind === 'published') storage.completed();
+    else if (kind === 'refused') storage.rejected();
+  }
+}
+
 const NONE: Queue['subscriptions'] = [];
 
 /** `state` is the leader's state, or `undefined` on a follower. Slot usage is reported for the fullest subscription. */
-export function reportLengths({ queues, slots }: QueueMeters, state: Queue | undefined): void {
+export function reportLengths({ queues, slots, storage }: QueueMeters, state: Queue | undefined): void {
+  storage?.inUse(state === undefined ? 0 : lengthOf(state, state.subscriptions[0]!));
   const subscriptions = state === undefined ? NONE : state.subscriptions;
   for (let keyClass = 0; keyClass < queues.length; keyClass++) {
     let length = 0;

@@ -11,11 +11,16 @@ const isAligned = (algorithm: Algorithm) => algorithm === 'fixed-window' || algo
 export const isWindow = (algorithm: Algorithm): boolean =>
   isAligned(algorithm) || algorithm === 'sliding-log' || algorithm === 'stick-table';
 
-/** The burst of the other algorithms is also a queue, so a smaller one would shorten the delays. */
-export const tokensOf = ({ algorithm, limit, period, burst }: Rule): BurstAllowance | undefined =>
-  algorithm === 'token-bucket' || algorithm === 'gcra'
-    ? { meter: 'rate limit', path: 'burst', size: burst || limit, refill: (limit * SECOND) / period }
+/** A burst that delays requests is also a queue, so a smaller one would shorten the delays. */
+export function allowanceOf({ algorithm, limit, period, burst, delay }: Rule): BurstAllowance | undefined {
+  const common = { meter: 'rate limit', refill: (limit * SECOND) / period };
+  if (limit === Infinity) return undefined;
+  if (isWindow(algorithm))
+    return { ...common, path: 'limit', size: limit, isCapacity: true, window: { path: 'period', length: period } };
+  return algorithm === 'token-bucket' || algorithm === 'gcra' || (burst > 0 && delay >= burst)
+    ? { ...common, path: 'burst', size: burst || limit }
     : undefined;
+}
 
 export const timeFor = (
   { algorithm }: Rule,

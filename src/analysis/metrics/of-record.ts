@@ -5,7 +5,7 @@ import type { Instant } from '../../kernel/time.js';
 import { durationCount, durationSum, histogramOf } from '../record/durations.js';
 import { GAUGE } from '../record/gauge.js';
 import { ALL_TIME, cellAt, cellsIn, type Grid, type Period, windowsIn } from '../record/grid.js';
-import { areasIn } from '../record/key-use.js';
+import { areasIn, validatedAreaIn } from '../record/key-use.js';
 import { lengthOf, totalIn } from '../record/query.js';
 import type { FlowCell, MeterSeries, Resource, TimeSeries, VisitCell } from '../record/time-series.js';
 import type { DeploymentRecord, RunRecord } from '../run-record.js';
@@ -269,7 +269,7 @@ export const metersIn = (
     };
   });
 
-function busiestKeysIn({ keys, capacity }: MeterSeries, period: Period) {
+function busiestKeysIn({ keys, capacity, isRate }: MeterSeries, period: Period) {
   const busiestByClass = new Map<string, number>();
   let busiest = 0;
   const areas = areasIn(keys, period);
@@ -280,7 +280,7 @@ function busiestKeysIn({ keys, capacity }: MeterSeries, period: Period) {
     if (keyClass !== undefined && busy > (busiestByClass.get(keyClass) ?? 0))
       busiestByClass.set(keyClass, busy);
   }
-  return { busy: busiest, busiest, ...(busiestByClass.size > 0 && { busiestByClass }) };
+  return { busy: busiest, busiest, ...(isRate && { validated: validatedAreaIn(keys, period) / capacity }), ...(busiestByClass.size > 0 && { busiestByClass }) };
 }
 
 /** The counters that have counted in a period. */

@@ -70,6 +70,8 @@ export interface ResourceMetrics extends Loaded {
    */
   busy: number;
   busiest: number;
+  /** For a rate limit, `busiest` without the part that is due to chance. It may exceed `time`. */
+  validated?: number;
   /** For a batcher, the time integral of the unused places in running batches, as a share of its capacity. */
   spare?: number;
   /** For a resource per key: `busiest` among the keys of each class. */
@@ -109,6 +111,7 @@ export function mergeResource(target: ResourceMetrics, source: ResourceMetrics):
   for (const name of SUMS) target[name] += source[name];
   if (source.isAveraged) target.isAveraged = true;
   mergeLoads(target, source);
+  if (source.validated !== undefined) target.validated = (target.validated ?? 0) + source.validated;
   if (source.spare !== undefined) target.spare = (target.spare ?? 0) + source.spare;
   if (source.busiestByClass !== undefined) {
     const sums = new Map(target.busiestByClass);

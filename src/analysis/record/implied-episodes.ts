@@ -30,6 +30,8 @@ export interface ImpliedEpisode extends Readonly<EpisodeCounts> {
   readonly timer?: Duration | undefined;
   /** Set if it may come again for the same request, with the time of the last forced occurrence. */
   readonly repeats?: { readonly probability: number; readonly latest: Instant };
+  /** When a request that was forced to have it last came back. */
+  readonly recurredAt?: Instant;
 }
 
 export const EPISODE_COUNTS: CellKind<EpisodeCounts> = {

@@ -1,5 +1,5 @@
 /** Records the use of a resource whose capacity applies to each key, such as a lock or a rate limit. */
-import type { Instant } from '../../kernel/time.js';
+import { type Instant, SECOND } from '../../kernel/time.js';
 import { cellAt, type Period } from './grid.js';
 import type { GaugeCell, KeyUse } from './time-series.js';
 import type { Timeline } from './track.js';
@@ -26,6 +26,27 @@ export function areasIn({ classes, entries }: KeyUse, { from, to }: Period): Flo
     if (entries[i + START]! >= from && entries[i + START]! < to)
       areas[entries[i + KEY]!]! += entries[i + AREA]!;
   return areas;
+}
+
+/** A count is tied with the highest one within this many standard deviations. */
+const TIED = 3;
+/** Discarding keeps the keys that chance has favoured, so a lower count then says nothing about a key. */
+const SAMPLED_COUNT_MIN = 5;
+
+/**
+ * The area of the busiest key of a rate limit, without the luck that makes one of many like keys the busiest. Each half of the period is
+ * measured at the keys that lead in the other half; see `metrics/busiest-node.ts`.
+ */
+export function validatedAreaIn(keys: KeyUse, { from, to }: Period): number {
+  const middle = (from + to) / 2;
+  const [first, second] = [areasIn(keys, { from, to: middle }), areasIn(keys, { from: middle, to })];
+  const atLeaders = (choosing: Float64Array, measured: Float64Array) => {
+    const most = choosing.reduce((a, b) => Math.max(a, b), 0) / SECOND;
+    const least = Math.max(most - TIED * Math.sqrt(most), keys.isSampled ? SAMPLED_COUNT_MIN : 1) * SECOND;
+    const own = measured.filter((_, key) => choosing[key]! >= least);
+    return own.reduce((a, b) => a + b, 0) / Math.max(1, own.length);
+  };
+  return atLeaders(first, second) + atLeaders(second, first);
 }
 
 const NO_ENTRIES = new Float64Array(0);
@@ -64,7 +85,7 @@ export class KeyUseRecorder {
   }
 
   read(): KeyUse {
-    return { classes: this.classes.slice(), entries: this.entries.slice(0, this.end) };
+    return { classes: this.classes.slice(), entries: this.entries.slice(0, this.end), ...(this.misses !== undefined && { isSampled: true }) };
   }
 
   private addKey(key: string | number, keyClass: string | undefined): number {

@@ -141,6 +141,8 @@ export interface KeyUse {
    * use there, and the index of the key's entry for the previous such cell, or -1.
    */
   readonly entries: Float64Array;
+  /** Set if there were too many keys, so that the less busy ones are missing. */
+  readonly isSampled?: true;
 }
 
 export interface Counter {

@@ -298,6 +298,12 @@ export const KILL = {
 /** A run continues to the limit of a leak or an allowance if that takes at most this long. Any later limit is brought forward. */
 export const FOLLOWED_MAX = 86_400 * SECOND;
 
+/**
+ * The test of a quota per window. Chance exceeds a small quota too, so that of a test is at least `sizeMin`, and the projected
+ * load exceeds it by `errors` standard deviations.
+ */
+export const QUOTA = { sizeMin: 20, errors: 2 } as const;
+
 /** Every run ends with messages on their way. One counts as stalled if its age is this multiple of the p99 of deliveries. */
 export const STALLED_FACTOR = 2;
 

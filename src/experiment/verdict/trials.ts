@@ -72,6 +72,7 @@ export const courseOf = ({ scenario, evaluator }: Trial): Course => ({
   scenario,
   runs: evaluator.runs,
   drifts: evaluator.steadiness.drifts,
+  meters: [...evaluator.merged.meters.values()],
 });
 
 /** The drifts about which only a longer run can tell more. */

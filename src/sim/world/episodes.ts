@@ -31,6 +31,7 @@ class EpisodeRecorder extends Track<EpisodeCounts> implements Episode {
   readonly byNode = new Map<NodeId | undefined, Declared>();
   private readonly lasting: Period[] = [];
   private latest: Instant = 0;
+  private recurredAt: Instant | undefined = undefined;
 
   constructor(
     timeline: Timeline,
@@ -45,6 +46,10 @@ class EpisodeRecorder extends Track<EpisodeCounts> implements Episode {
     this.latest = now;
     if (lasts > 0) this.lasting.push({ from: now, to: now + lasts });
     else this.at(now).seen++;
+  }
+
+  recurred(): void {
+    this.recurredAt = this.clock.now;
   }
 
   chanced(probability: number): void {
@@ -84,6 +89,7 @@ class EpisodeRecorder extends Track<EpisodeCounts> implements Episode {
       threshold,
       timer,
       ...(repeats !== undefined && { repeats: { probability: repeats, latest: this.latest } }),
+      ...(this.recurredAt !== undefined && { recurredAt: this.recurredAt }),
       longest: this.lasting.reduce((most, { from, to }) => Math.max(most, to - from), 0),
       seen: counts.seen + sumOf(this.lasting, shareIn),
       expected: counts.expected + (period.to - period.from) * sumOf(specs, (each) => each.rate?.() ?? 0),

@@ -33,6 +33,7 @@ export {
   isProjected,
   type Projection,
   projectionsIn,
+  quotasIn,
 } from './projections.js';
 export { type ModelFacts, misfitsIn, unsettledReasons } from './unfinished-work.js';
 export { unmeasuredReasons } from './unmeasured-clients.js';

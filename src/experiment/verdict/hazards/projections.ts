@@ -1,6 +1,7 @@
-/** The stocks whose limit can be projected from the runs: the memory of a leaking process, and burst allowances. */
+/** The stocks whose limit can be projected from the runs: the memory of a leaking process, burst allowances and quotas. */
 
 import { formatCount } from '../../../analysis/format.js';
+import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
 import { leakText, secondsText } from '../../../analysis/pod-text.js';
 import { type Drift, PROJECTION_HORIZON } from '../../../analysis/record/stocks.js';
 import type { Reason } from '../../../analysis/results/reason.js';
@@ -10,9 +11,10 @@ import { DAY } from '../../../language/arrivals/daily.js';
 import type { Expectation } from '../../../scenario/expectations/index.js';
 import { modelOf } from '../../../scenario/model-of.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
-import { dayOf } from '../../../scenario/timing.js';
+import { dayOf, windowsOf } from '../../../scenario/timing.js';
 import { bytesPerEntry } from '../../../sim/pods/memory-use.js';
-import { allowanceOf } from '../../run/hastened.js';
+import { allowanceOf, MEMORY, resourceOf } from '../../run/hastened.js';
+import { QUOTA } from '../constants.js';
 import { type GroupLeak, leaksIn, longestLifeOf, type Runs } from './pods/memory.js';
 
 /** Times are in ns from the start of a run. */
@@ -22,6 +24,8 @@ export interface Projection {
   /** When the stock reaches its limit, and when it would at the pace of the runs, which hold daily traffic at its peak. */
   readonly at: number;
   readonly atPace: number;
+  /** Set for an allowance that a window restores. */
+  readonly window?: QuotaWindow;
   /** What then happens: the process `restarts` and begins anew, the allowance stays `spent`, or memory only `grows` beyond a bound. */
   readonly outcome: 'restarts' | 'spent' | 'grows';
   /** Set if the system may get slower long before that, as it does with a nearly full heap. */
@@ -30,6 +34,14 @@ export interface Projection {
   readonly misses: readonly ProjectedMiss[];
   /** Why there is no pass if its effect remains unknown. */
   readonly reason: Reason;
+}
+
+interface QuotaWindow {
+  readonly length: number;
+  /** A miss counts in a test whose window is at least this long. In a shorter one, chance may have caused the refusals. */
+  readonly failsFrom: number;
+  /** The same for a pass. In a shorter window, the refusals would not fill the window of a bound. */
+  readonly passesFrom: number;
 }
 
 export interface ProjectedMiss {
@@ -43,22 +55,38 @@ export interface Course {
   readonly scenario: Scenario;
   readonly runs: Runs;
   readonly drifts: readonly Drift[];
+  readonly meters: readonly ResourceMetrics[];
 }
 
 const MEMORY_STOCKS: readonly string[] = ['memory', 'live heap'];
 
 /** The projections within the horizon, earliest first. `stated` is the scenario before daily traffic was held at its peak. */
-export function projectionsIn({ scenario, runs, drifts }: Course, stated: Scenario): Projection[] {
+export function projectionsIn({ scenario, runs, drifts, meters }: Course, stated: Scenario): Projection[] {
   const peaks = stated.clients.map(({ arrivals }) => (arrivals.kind === 'daily' ? arrivals.peak : 1));
   const peak = peaks.length === 0 || dayOf(scenario) !== undefined ? 1 : Math.min(...peaks);
   return [
     ...leaksIn(runs).flatMap((each) => ofLeak(each, scenario, peak) ?? []),
-    ...drifts.flatMap((each) => ofAllowance(each, scenario, peak) ?? []),
+    ...[...drifts, ...quotasIn(meters, scenario)].flatMap((each) => ofAllowance(each, scenario, peak) ?? []),
   ].sort((a, b) => a.at - b.at);
 }
 
-export const isProjected = ({ group, name, kind }: Drift, scenario: Scenario): boolean =>
-  kind === 'use' && allowanceOf(scenario, group, name) !== undefined;
+export function isProjected({ group, name, kind }: Drift, scenario: Scenario): boolean {
+  const allowance = allowanceOf(scenario, group);
+  return kind === 'use' && allowance !== undefined && resourceOf(allowance) === name;
+}
+
+/**
+ * The rate limits whose window is longer than the period of the runs, as the stocks of their busiest keys. Such a stock rises at any
+ * load, so no run records it.
+ */
+export const quotasIn = (meters: readonly ResourceMetrics[], scenario: Scenario): Drift[] =>
+  meters.flatMap(({ group, name, validated = 0, time }) => {
+    const { meter, size = 0, window } = allowanceOf(scenario, group) ?? {};
+    if (meter !== name || !window || window.length <= scenario.duration - scenario.warmUp || validated === 0) return [];
+    const reachedAt = (window.length * time) / validated;
+    const levels = [size * Math.min(1, scenario.duration / reachedAt)];
+    return { group, name, kind: 'use', limit: size, grain: 1, levels, perSecond: (size * SECOND) / reachedAt, reachedAt };
+  });
 
 /** Whether more is known about a drift of memory than its trend: the leak that causes it, or that all keys fit. */
 export function isExplained(
@@ -93,13 +121,29 @@ export const driftReason = (
 function ofAllowance(drift: Drift, scenario: Scenario, peak: number): Projection | undefined {
   if (!isProjected(drift, scenario)) return undefined;
   const { group, name: resource, reachedAt: atPace } = drift;
-  const { size, refill } = allowanceOf(scenario, group, resource)!;
+  const { size, refill, window } = allowanceOf(scenario, group)!;
+  const reason = driftReason(drift, scenario.duration);
+  const spent = { group, resource, atPace, outcome: 'spent', misses: [], reason } as const;
+  if (window) {
+    const { length } = window;
+    const at = length < DAY ? atPace : peak * atPace;
+    return at < Math.min(length, PROJECTION_HORIZON)
+      ? { ...spent, at, window: windowOf(size, length, at, scenario) }
+      : undefined;
+  }
   const deficit = (refill + (size * SECOND) / atPace) / peak - refill;
   const at = atPace <= DAY || peak === 1 ? atPace : (size * SECOND) / Math.max(0, deficit);
-  const reason = driftReason(drift, scenario.duration);
-  return at > PROJECTION_HORIZON
-    ? undefined
-    : { group, resource, at, atPace, outcome: 'spent', misses: [], reason };
+  return at > PROJECTION_HORIZON ? undefined : { ...spent, at };
+}
+
+/** @param at when the allowance is spent in each window */
+function windowOf(size: number, length: number, at: number, scenario: Scenario): QuotaWindow {
+  const deviation = QUOTA.errors / (length / at - 1);
+  return {
+    length,
+    failsFrom: length * Math.min(1, Math.max(QUOTA.sizeMin, deviation * deviation) / size),
+    passesFrom: length * Math.min(1, (2 * Math.max(0, ...windowsOf(scenario))) / (length - at)),
+  };
 }
 
 function ofLeak({ group, leak, uses }: GroupLeak, scenario: Scenario, peak: number): Projection | undefined {
@@ -137,7 +181,7 @@ function ofLeak({ group, leak, uses }: GroupLeak, scenario: Scenario, peak: numb
   if (at === undefined) return undefined;
   return {
     group,
-    resource: 'memory',
+    resource: MEMORY,
     at,
     atPace: atPace!,
     outcome: killAt <= horizon ? 'restarts' : 'grows',

@@ -1,7 +1,7 @@
 /**
  * Tests the limits that a stock is projected to reach after the continuation, in runs in which it reaches them sooner.
  *
- * A spent allowance stays spent, so a test measures the time after that. A killed process begins anew, so a test measures the first
+ * A spent allowance stays spent, so a test measures the time after that, or whole windows if they restore it. A killed process begins anew, so a test measures the first
  * kill, and ends before the second.
  */
 
@@ -13,12 +13,12 @@ import { roundUp } from '../../../analysis/stats/round-up.js';
 import { worst } from '../../../analysis/verdict.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
 import { continuing } from '../../run/earlier-runs.js';
-import { withHastened } from '../../run/hastened.js';
+import { allowanceOf, withHastened } from '../../run/hastened.js';
 import { withTimes } from '../../run/other-times.js';
 import type { PlannedScenario } from '../../run/run-plan.js';
 import { hasLastingLoad } from '../../run/stated-changes.js';
 import { BEGINNING, LEAD, SEEDS } from '../constants.js';
-import { hasLeak, type Projection, projectionsIn } from '../hazards/index.js';
+import { hasLeak, type Projection, projectionsIn, quotasIn } from '../hazards/index.js';
 import { backlogReasons } from '../steadiness/result.js';
 import {
   checking,
@@ -29,12 +29,14 @@ import {
   isComplete,
   isMissed,
   isOfWholeRun,
+  isSuspected,
   missesOf,
   type Procedure,
   type Trial,
   trialOf,
 } from '../trials.js';
 import { periodsUpTo } from './distant-jobs.js';
+import { calmRuns } from './episodes/forcing.js';
 import { type Findings, firmReasonsOf, type Probe, withFacts } from './findings.js';
 import { laterPeriod, laterPeriods } from './later-periods.js';
 import { byProjection, overWholeLife } from './whole-life.js';
@@ -43,24 +45,28 @@ export const distantLimits: Probe = {
   applies: (measured) =>
     measured.scenario.timing!.isContinued &&
     hasLastingLoad(measured.scenario) &&
-    (hasLeak(measured.evaluator.runs) || laterPeriods.applies(measured)),
+    (hasLeak(measured.evaluator.runs) || hasQuota(measured) || laterPeriods.applies(measured)),
   *run(found, inquiry) {
     let own = found;
-    for (const projection of projectionsIn(courseOf(found.continued ?? found.measured), inquiry.scenario))
+    const { measured, continued = measured } = found;
+    const { meters } = courseOf(hasQuota(measured) ? yield* calmRuns(found, 1, inquiry) : measured);
+    for (const projection of projectionsIn({ ...courseOf(continued), meters }, inquiry.scenario))
       if (own.end === undefined) own = yield* testLimit(projection, own, inquiry);
     return own;
   },
 };
 
+const hasQuota = (trial: Trial): boolean => quotasIn(courseOf(trial).meters, trial.scenario).length > 0;
+
 function* testLimit(projection: Projection, found: Findings, inquiry: Inquiry): Procedure<Findings> {
   const { measured } = found;
   const { models, isScouting } = inquiry;
   const seeds = [measured.evaluator.runs[0]!.seed];
-  const first = roundUp(Math.ceil(measured.scenario.duration / (1 - LEAD)));
-  const most = Math.min(projection.atPace, durationFor(inquiry.workLeft / SEEDS.min, measured) / 2);
-  for (const period of periodsUpTo(most, first)) {
+  for (const period of periodsFor(projection, measured, inquiry)) {
     const variant = variantOf(measured.scenario, projection, period);
     const trial = yield* trialOf(variant, models, seeds);
+    const { failsFrom = 0, passesFrom = 0 } = projection.window ?? {};
+    if (period < (isSuspected(trial) ? failsFrom : passesFrom)) continue;
     // A kill takes a much larger share of a test than of the real time.
     const expect = variant.expect.filter((each) => projection.outcome === 'spent' || !isOfWholeRun(each));
     const firm =
@@ -86,12 +92,26 @@ function* testLimit(projection: Projection, found: Findings, inquiry: Inquiry): 
   return { ...found, end: { shown: measured, reasons } };
 }
 
-/** The scenario in which the stock reaches its limit at `period`. */
+/** The periods to try, in ascending order. */
+function periodsFor({ atPace, window }: Projection, measured: Trial, { workLeft }: Inquiry): Duration[] {
+  const first = roundUp(Math.ceil(measured.scenario.duration / (1 - LEAD)));
+  const most = durationFor(workLeft / SEEDS.min, measured) / 2;
+  if (window === undefined) return periodsUpTo(Math.min(atPace, most), first);
+  const longer = [window.failsFrom, window.passesFrom].filter((each) => each > first && each <= most);
+  return [first, ...longer.sort((a, b) => a - b)];
+}
+
+/** The scenario in which the stock reaches its limit at `period`, or in which its window has about that length. */
 function variantOf(scenario: PlannedScenario, projection: Projection, period: Duration): PlannedScenario {
-  const { group, resource, atPace, outcome } = projection;
+  const { group, resource, atPace, outcome, window } = projection;
   const lead = (outcome === 'spent' ? 1 : -1) * Math.floor(LEAD * period);
-  const factor = Number(Math.max(1, atPace / period).toPrecision(2));
+  const factor = Number(Math.max(1, (window?.length ?? atPace) / period).toPrecision(2));
   const hastened = withHastened(scenario, { group, resource, factor });
+  if (window) {
+    const { length } = allowanceOf(hastened, group)!.window!;
+    const warmUp = Math.max(1, Math.round(period / length)) * length;
+    return withTimes(laterPeriod(hastened, 2 * warmUp), { warmUp });
+  }
   const later = withTimes(laterPeriod(hastened, 2 * period + lead), { warmUp: period + lead });
   // The test goes beyond the horizon, where nothing else may fail.
   return outcome === 'grows'
@@ -103,9 +123,9 @@ function variantOf(scenario: PlannedScenario, projection: Projection, period: Du
 }
 
 /** Whether the test has reached the limit and, after a kill, has recovered. */
-function showsEffect({ scenario, evaluator }: Trial, { group, resource, outcome }: Projection): boolean {
+function showsEffect({ scenario, evaluator }: Trial, { group, resource, outcome, window }: Projection): boolean {
   const stocks = evaluator.steadiness.stocks.all();
-  if (outcome === 'grows') return true;
+  if (outcome === 'grows' || window) return true;
   if (outcome === 'spent')
     return stocks.some(
       (each) =>

@@ -25,6 +25,7 @@ import {
   type Trial,
   trialOf,
 } from '../trials.js';
+import { accumulation } from './episodes/accumulation.js';
 import {
   calmRuns,
   forcedRun,
@@ -54,8 +55,8 @@ export const rareEpisodes: Probe = {
   run: testEpisodes,
 };
 
-/** What the forced runs of an episode have left open, if the budget ended before the system had recovered. */
-type Outcome = Tested & { readonly isCutShort: boolean };
+/** What the forced runs of an episode have left open: the budget ended before the system had recovered, or its effects add up. */
+type Outcome = Tested & { readonly isCutShort: boolean; readonly accumulates?: Reason | undefined };
 
 function* testEpisodes(found: Findings, inquiry: Inquiry): Procedure<Findings> {
   const first = yield* calmRuns(found, 1, inquiry);
@@ -137,11 +138,10 @@ function* testEpisode(
   // The share of an episode that the run has had stands for the rest, unless a queue is still building up.
   const isSteady =
     !isOver(pilot) && lasts > 0 && pilot.evaluator.steadiness.drifts.every(({ kind }) => kind !== 'queue');
-  return {
-    episode,
-    forced,
-    isCutShort: !isComplete(forced) || !(isSteady || (isOver(pilot) && hasRecovered(pilot))),
-  };
+  const isCutShort = !isComplete(forced) || !(isSteady || (isOver(pilot) && hasRecovered(pilot)));
+  const hasStatedEnd = lasts > 0 || streak !== undefined;
+  const accumulates = isCutShort || hasStatedEnd ? undefined : yield* accumulation(episode, pilot, calm, inquiry);
+  return { episode, forced, isCutShort, accumulates };
 }
 
 /** Gives the bounds on the whole run their long-run values. Forced runs are added while one of them is open. */
@@ -193,8 +193,8 @@ function* weighed(
   if (failed.length > 0) return { ...own, end: { shown: worst!.forced, reasons: failed.map(asReason) } };
   const open = [
     ...kept.filter(({ verdict }) => verdict !== 'pass').map(asReason),
-    ...first.flatMap(({ episode, isCutShort }) =>
-      isCutShort && isExpected(episode) ? unreachedReason(episode, calm.scenario) : [],
+    ...first.flatMap(({ episode, isCutShort, accumulates }) =>
+      isCutShort && isExpected(episode) ? unreachedReason(episode, calm.scenario) : (accumulates ?? []),
     ),
   ];
   const isNew = (reason: Reason) =>

@@ -2,7 +2,7 @@
 
 import { aftermathOf } from '../../../../analysis/check/collapse.js';
 import { roundUp } from '../../../../analysis/stats/round-up.js';
-import { type Duration, MILLISECOND, SECOND } from '../../../../kernel/time.js';
+import { type Duration, type Instant, MILLISECOND, SECOND } from '../../../../kernel/time.js';
 import { isStatistical } from '../../../../scenario/expectations/bounded.js';
 import { withoutWindow } from '../../../../scenario/expectations/index.js';
 import { type Fault, occurrencesOf } from '../../../../sim/faults/index.js';
@@ -92,12 +92,15 @@ export function* forcedRun(calm: Trial, forcing: Forcing, { models, workLeft }: 
   return yield* runPilot(first, models, goal, until, reach);
 }
 
-/** Whether the request of a streak may still come back after its last failure, because a timer as long as any has put it off. */
-export function mayRepeat(episode: Named, { scenario, evaluator: { runs } }: Trial): boolean {
-  const { repeats } = countsIn(runs[0]!, episode) ?? {};
+/** Whether the request of a streak may still come back after its last failure. */
+export const mayRepeat = (episode: Named, trial: Trial): boolean =>
+  mayComeBack(countsIn(trial.evaluator.runs[0]!, episode)?.repeats?.latest, trial);
+
+/** Whether a request that was last seen at `latest` may still come back, because a timer as long as any has put it off. */
+export function mayComeBack(latest: Instant | undefined, { scenario, evaluator: { runs } }: Trial): boolean {
   const delays = (runs[0]!.deferred ?? []).map(({ delay }) => delay);
   const wait = Math.max(SECOND, ...delays) + GROWTH * slowestWorkOf(scenario);
-  return repeats !== undefined && scenario.duration < repeats.latest + wait;
+  return latest !== undefined && scenario.duration < latest + wait;
 }
 
 function aftermathIn({ scenario, evaluator: { merged, runs } }: Trial, lasts: Duration) {

@@ -1,0 +1,107 @@
+/**
+ * Tests an episode whose effect does not end, such as a poison message that holds a slot for good. One may be harmless, but they add up.
+ *
+ * No run shows that an effect never ends, so a miss leaves the verdict open.
+ */
+
+import { PROJECTION_HORIZON, type Stock } from '../../../../analysis/record/stocks.js';
+import type { Reason } from '../../../../analysis/results/reason.js';
+import { shiftOf } from '../../../../analysis/stats/drift.js';
+import { numbersFrom } from '../../../../kernel/collect.js';
+import { SECOND } from '../../../../kernel/time.js';
+import { FAULTS_MAX, occurrencesOf } from '../../../../sim/faults/index.js';
+import { continuing } from '../../../run/earlier-runs.js';
+import { withTimes } from '../../../run/other-times.js';
+import type { PlannedScenario } from '../../../run/run-plan.js';
+import { BEGINNING, GROWTH, SEEDS } from '../../constants.js';
+import {
+  confirmedMiss,
+  costOf,
+  type Inquiry,
+  isComplete,
+  isSuspected,
+  type Procedure,
+  precautionReach,
+  type Trial,
+  trialOf,
+} from '../../trials.js';
+import { mayComeBack, seedsIn } from './forcing.js';
+import { countsIn, lengthOf, type Rated } from './rates.js';
+
+/**
+ * Why there is no pass, if the effect outlasts a precaution and the occurrences of 30 days together miss an expectation.
+ *
+ * @param pilot a run with one forced occurrence
+ */
+export function* accumulation(episode: Rated, pilot: Trial, calm: Trial, inquiry: Inquiry): Procedure<Reason | undefined> {
+  const { group, name, rate } = episode;
+  const expected = Math.floor(rate.value * PROJECTION_HORIZON);
+  const lasting = expected > 1 ? yield* followed(episode, pilot, calm, inquiry) : undefined;
+  if (lasting === undefined) return undefined;
+  const reason = {
+    kind: 'lasting episode',
+    group,
+    name,
+    every_s: 1 / rate.value / SECOND,
+    followed_s: (lasting.scenario.duration - pilot.scenario.plan!.forced!.at) / SECOND,
+  } as const;
+  for (let count = 1, last = calm; count < expected; ) {
+    count = Math.min(expected, GROWTH * count);
+    if (count > FAULTS_MAX || GROWTH * costOf(last) > inquiry.workLeft / SEEDS.min) return reason;
+    last = yield* trialOf(afterMany(count, pilot, calm), inquiry.models, seedsIn(pilot, 1));
+    if (!isComplete(last)) return reason;
+    if (hasNewBacklog(last, calm) || (yield* confirmedMiss(last, inquiry))) return { ...reason, count };
+  }
+  return undefined;
+}
+
+/** The longest run, if the forced request still comes back at its end, or a resource is still held. */
+function* followed(episode: Rated, pilot: Trial, calm: Trial, { models }: Inquiry): Procedure<Trial | undefined> {
+  const held = heldIn(pilot, calm);
+  const lasts = (trial: Trial) =>
+    mayComeBack(countsIn(trial.evaluator.runs[0]!, episode)?.recurredAt, trial) ||
+    heldIn(trial, calm).some((stock) => held.some((each) => isSame(each, stock)));
+  for (let last = pilot; lasts(last); ) {
+    const duration = GROWTH * last.scenario.duration;
+    // Even the largest system may grow once.
+    if (last !== pilot && (duration > precautionReach(last) || isSuspected(last))) return last;
+    const longer = continuing(last, withTimes(pilot.scenario, { duration }));
+    const next = yield* trialOf(longer, models, seedsIn(pilot, 1));
+    if (!isComplete(next)) return last;
+    last = next;
+  }
+  return undefined;
+}
+
+const isSame = (a: Stock, b: Stock): boolean => a.kind === b.kind && a.group === b.group && a.name === b.name;
+
+/** The limited resources of which a run uses more at its end than the calm runs do. */
+function heldIn(trial: Trial, { evaluator: { steadiness } }: Trial): Stock[] {
+  const endOf = ({ levels }: Stock) => levels.slice(-Math.ceil(BEGINNING * levels.length));
+  const steady = steadiness.stocks.all().filter((own) => !steadiness.drifts.some((each) => isSame(each, own)));
+  return trial.evaluator.steadiness.stocks.all().filter((stock) => {
+    const usual = stock.kind === 'use' && stock.limit < Infinity && steady.find((each) => isSame(each, stock));
+    return usual && shiftOf(endOf(usual), endOf(stock), stock.grain / 2) < 0;
+  });
+}
+
+/** The scenario that spreads `count` occurrences over a period, lets their passing effects end, and measures the next period. */
+function afterMany(count: number, { scenario }: Trial, calm: Trial): PlannedScenario {
+  const { text, ...first } = scenario.plan!.forced!;
+  const length = lengthOf(calm);
+  const others = numbersFrom(1, count - 1).flatMap((i) => {
+    const at = first.at + Math.round((i * length) / count);
+    return occurrencesOf({ ...first, at }, at);
+  });
+  const warmUp = scenario.duration + length;
+  return withTimes(
+    { ...scenario, faults: [...scenario.faults, ...others] },
+    { warmUp, duration: warmUp + length },
+    { isChosen: undefined },
+  );
+}
+
+const hasNewBacklog = ({ evaluator }: Trial, calm: Trial): boolean =>
+  evaluator.steadiness.drifts.some(
+    (drift) => drift.kind === 'queue' && !calm.evaluator.steadiness.drifts.some((each) => isSame(each, drift)),
+  );
