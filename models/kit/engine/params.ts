@@ -54,7 +54,7 @@ export const ENGINE_MEASURES = {
 };
 
 export function creditsOf({ engine }: Readonly<Record<string, unknown>>): BurstAllowance | undefined {
-  const disk = (engine as { readonly value?: EngineSettings } | undefined)?.value?.disk;
+  const disk = (engine as EngineSettings | undefined)?.disk;
   return disk?.burstCredits
     ? { meter: 'disk', path: 'engine.disk.burstCredits', size: disk.burstCredits, refill: disk.iops }
     : undefined;

@@ -36,7 +36,7 @@ const hasLimitedStorage = ({ consumers, subscribers, queueLimit }: Params): bool
 export const storageAllowance = allowsBursts((given) => {
   const params = given as Params;
   const { queueLimit: size, ttl } = params;
-  if (!hasLimitedStorage(params) || (given.messageTtl as { readonly written: unknown }).written !== '0s') return undefined;
+  if (!hasLimitedStorage(params) || !params.messageTtl.isZero) return undefined;
   const window = ttl < Infinity && { window: { path: 'ttl', length: ttl } };
   return { meter: STORAGE, path: 'queueLimit', size, refill: 0, isCapacity: true, ...window };
 });

@@ -55,12 +55,15 @@ export const followUp = record('What was tried beyond the measured period of the
     day_s: number('The longest of those days.'),
     isMissed: mark('Present if an expectation is missed in that day, or by extrapolation in a real one.'),
   }).exactOptional(),
-  projected: record('Present if a leak or a burst allowance was projected beyond the continuation.', {
-    group: text('The node group.'),
-    resource: text('The resource whose use rises.'),
-    at_s: number('When it reaches its limit or, if that takes more than 30 days, a bound on it.'),
-    factor: number('How many times as fast it rises in the runs that tested it.').exactOptional(),
-  }).exactOptional(),
+  projected: record(
+    'Present if a leak, a burst allowance, a quota or a queue without consumers was projected beyond the continuation.',
+    {
+      group: text('The node group.'),
+      resource: text('The resource whose use rises.'),
+      at_s: number('When it reaches its limit or, if that takes more than 30 days, a bound on it.'),
+      factor: number('How many times as fast it rises in the runs that tested it.').exactOptional(),
+    },
+  ).exactOptional(),
   notReached: list(
     'What lies beyond the continuation.',
     record(

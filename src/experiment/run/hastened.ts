@@ -1,10 +1,11 @@
-/** The same scenario with a stock that reaches its limit sooner: a faster leak, or a smaller burst allowance. */
+/** The same scenario with a stock that reaches its limit sooner: a faster leak, or a smaller allowance. */
 
 import { MILLISECOND } from '../../kernel/time.js';
 import { durationNotation } from '../../language/quantity-format.js';
 import { allowsBursts, type BurstAllowance } from '../../model/extensions.js';
 import { withValueAt } from '../../scenario/defaults/apply.js';
 import { modelOf } from '../../scenario/model-of.js';
+import { visible } from '../../scenario/read/params.js';
 import type { NodeGroup, Scenario } from '../../scenario/scenario.js';
 import type { Override } from '../../scenario/settings.js';
 import { type Leak, printLeak } from '../../sim/pods/memory-use.js';
@@ -15,11 +16,12 @@ export const MEMORY = 'memory';
 
 export function allowanceOf(scenario: Scenario, name: string): BurstAllowance | undefined {
   const group = scenario.nodes.find((each) => each.name === name);
-  return group && allowsBursts.of(modelOf(scenario, group))?.(group.params);
+  return group && allowsBursts.of(modelOf(scenario, group))?.(visible(group.params));
 }
 
 /** The name under which a run records the use of an allowance. */
-export const resourceOf = ({ meter, isCapacity }: BurstAllowance): string => (isCapacity ? meter : `${meter} burst`);
+export const resourceOf = ({ meter, isCapacity }: BurstAllowance): string =>
+  isCapacity ? meter : `${meter} burst`;
 
 /** Returns the scenario that the parser would give for the {@link hastenedSettings}. */
 export function withHastened(scenario: PlannedScenario, hastened: RunPlan['hastened']): PlannedScenario {
@@ -28,7 +30,11 @@ export function withHastened(scenario: PlannedScenario, hastened: RunPlan['haste
   // A remedy may have changed the kind of the allowance, or removed it.
   const allowance = allowanceOf(scenario, group);
   const change = (own: NodeGroup) =>
-    resource === MEMORY ? withFasterLeaks(own, factor) : allowance ? withSmaller(own, allowance, factor) : own;
+    resource === MEMORY
+      ? withFasterLeaks(own, factor)
+      : allowance
+        ? withSmaller(own, allowance, factor)
+        : own;
   const nodes = scenario.nodes.map((each) => (each.name === group ? change(each) : each));
   return withPlan({ ...scenario, nodes }, { hastened });
 }
@@ -41,7 +47,10 @@ export function hastenedSettings(variant: PlannedScenario): Override[] {
   if (allowance && resource !== MEMORY) {
     const { path, size, window } = allowance;
     const param = (name: string, value: string) => ({ path: `nodes.${group}.params.${name}`, value });
-    return [param(path, String(size)), ...(window ? [param(window.path, durationNotation(window.length))] : [])];
+    return [
+      param(path, String(size)),
+      ...(window ? [param(window.path, durationNotation(window.length))] : []),
+    ];
   }
   const { runtime, versions = [] } = variant.nodes.find(({ name }) => name === group)!;
   const setting = (path: string, leak: Leak | undefined) =>
@@ -57,7 +66,11 @@ function withSmaller(group: NodeGroup, { path, size, window }: BurstAllowance, f
   const smaller = Math.ceil(size / factor);
   const own = withParam(group, path, smaller);
   if (window === undefined) return own;
-  return withParam(own, window.path, Math.ceil((window.length * (smaller / size)) / MILLISECOND) * MILLISECOND);
+  return withParam(
+    own,
+    window.path,
+    Math.ceil((window.length * (smaller / size)) / MILLISECOND) * MILLISECOND,
+  );
 }
 
 function withParam(group: NodeGroup, path: string, value: number): NodeGroup {

@@ -31,6 +31,7 @@ export {
   driftReason,
   isExplained,
   isProjected,
+  onlyFills,
   type Projection,
   projectionsIn,
   quotasIn,

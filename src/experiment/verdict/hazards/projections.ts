@@ -3,7 +3,7 @@
 import { formatCount } from '../../../analysis/format.js';
 import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
 import { leakText, secondsText } from '../../../analysis/pod-text.js';
-import { type Drift, PROJECTION_HORIZON } from '../../../analysis/record/stocks.js';
+import { type Drift, PROJECTION_HORIZON, type Stock } from '../../../analysis/record/stocks.js';
 import type { Reason } from '../../../analysis/results/reason.js';
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
@@ -70,10 +70,14 @@ export function projectionsIn({ scenario, runs, drifts, meters }: Course, stated
   ].sort((a, b) => a.at - b.at);
 }
 
-export function isProjected({ group, name, kind }: Drift, scenario: Scenario): boolean {
+export function isProjected({ group, name, kind }: Stock, scenario: Scenario): boolean {
   const allowance = allowanceOf(scenario, group);
   return kind === 'use' && allowance !== undefined && resourceOf(allowance) === name;
 }
+
+/** Whether a stock is an allowance that nothing refills. It has no effect until it is spent, so no warm-up waits for it. */
+export const onlyFills = (stock: Stock, scenario: Scenario): boolean =>
+  isProjected(stock, scenario) && allowanceOf(scenario, stock.group)!.refill === 0;
 
 /**
  * The rate limits whose window is longer than the period of the runs, as the stocks of their busiest keys. Such a stock rises at any
@@ -82,10 +86,20 @@ export function isProjected({ group, name, kind }: Drift, scenario: Scenario): b
 export const quotasIn = (meters: readonly ResourceMetrics[], scenario: Scenario): Drift[] =>
   meters.flatMap(({ group, name, validated = 0, time }) => {
     const { meter, size = 0, window } = allowanceOf(scenario, group) ?? {};
-    if (meter !== name || !window || window.length <= scenario.duration - scenario.warmUp || validated === 0) return [];
+    if (meter !== name || !window || window.length <= scenario.duration - scenario.warmUp || validated === 0)
+      return [];
     const reachedAt = (window.length * time) / validated;
     const levels = [size * Math.min(1, scenario.duration / reachedAt)];
-    return { group, name, kind: 'use', limit: size, grain: 1, levels, perSecond: (size * SECOND) / reachedAt, reachedAt };
+    return {
+      group,
+      name,
+      kind: 'use',
+      limit: size,
+      grain: 1,
+      levels,
+      perSecond: (size * SECOND) / reachedAt,
+      reachedAt,
+    };
   });
 
 /** Whether more is known about a drift of memory than its trend: the leak that causes it, or that all keys fit. */

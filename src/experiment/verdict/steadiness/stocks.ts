@@ -13,6 +13,7 @@ import type { PlannedScenario } from '../../run/run-plan.js';
 import { changesOf, disturbedFrom, longestCycle } from '../../run/stated-changes.js';
 import type { RunSummary } from '../../run/summary.js';
 import { BEGINNING } from '../constants.js';
+import { onlyFills } from '../hazards/index.js';
 
 export type Stocks = ReturnType<typeof trackStocks>;
 
@@ -66,7 +67,13 @@ export function trackStocks(scenario: PlannedScenario) {
     riseOf: (stock: Stock): number | undefined => (isCreeping(stock) ? undefined : riseOf(stock)),
     /** The time after which all stocks, or those that count, have reached their usual levels. */
     transient: (counts = (_: Stock) => true): Duration =>
-      step * Math.max(0, ...all().map((each) => (counts(each) && !isCreeping(each) ? settlingOf(each) : 0))),
+      step *
+      Math.max(
+        0,
+        ...all().map((each) =>
+          counts(each) && !isCreeping(each) && !onlyFills(each, scenario) ? settlingOf(each) : 0,
+        ),
+      ),
     /** Whether the runs show that no stock rises, whatever its limit, and that no change has raised one for good. */
     isStationary: (): boolean =>
       windows - first() >= BATCHES.few &&

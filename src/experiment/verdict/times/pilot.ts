@@ -21,6 +21,7 @@ import { slowestTimerOf } from '../../run/slowest-timer.js';
 import { changesOf, endOf, hasLastingLoad } from '../../run/stated-changes.js';
 import { ceilingOf } from '../budget.js';
 import { ALLOWANCE, BEGINNING, FLOOR, GROWTH, LENGTH, SEEDS } from '../constants.js';
+import { onlyFills } from '../hazards/index.js';
 import { outcomeOf } from '../reasons.js';
 import { durationWanted } from '../sample.js';
 import { goodputOf } from '../statistics/goodput.js';
@@ -97,7 +98,7 @@ export const settled: Goal = (pilot) => {
 };
 
 export const hasSettled = (trial: Trial): boolean =>
-  driftsOf(trial).length === 0 &&
+  driftsOf(trial).every((each) => onlyFills(each, trial.scenario)) &&
   2 * trial.evaluator.steadiness.stocks.transient() <= trial.scenario.duration;
 
 /** The slowest work of the file against which a run can still be long. */

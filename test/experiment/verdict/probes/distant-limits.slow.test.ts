@@ -1,4 +1,4 @@
-/** A limit that a leak or a burst allowance reaches within 30 days decides the verdict, although no run lasts that long. */
+/** A limit that a leak, an allowance or a queue reaches within 30 days decides the verdict, although no run lasts that long. */
 import { describe, expect, test } from 'vitest';
 import { withHastened } from '../../../../src/experiment/run/hastened.js';
 import type { Decision } from '../../../../src/experiment/verdict/verdict.js';
@@ -134,6 +134,95 @@ clients: { users: { target: front, arrivals: poisson(40/s), operations: { read: 
     expect(verdictOf(FILE, BOUND, { 'clients.users.arrivals': 'daily(16/s, peak=2.5)' }).verdict).toBe(
       'pass',
     );
+  });
+});
+
+describe('a daily quota', () => {
+  // The load is 1,728,000 requests a day.
+  const FILE = `
+duration: 30s
+warmUp: 2s
+nodes:
+  quota: { model: gateway, params: { upstream: api, algorithm: fixed-window, limit: 1000000, period: 24h } }
+  api: { model: service, params: { operations: [ wait 1ms ] } }
+clients: { users: { target: quota, arrivals: poisson(20/s) } }`;
+  const BOUND = 'availability(users) > 90%';
+  const [ALGORITHM, LIMIT] = ['nodes.quota.params.algorithm', 'nodes.quota.params.limit'];
+  const perKey = (keys: string, limit: string) => ({
+    [LIMIT]: limit,
+    'nodes.quota.params.limitPer': 'key',
+    'clients.users.keys': keys,
+  });
+
+  test.each(['fixed-window', 'sliding-log', 'sliding-counter', 'stick-table'])(
+    'with %s is used up after 14 h, and refuses four requests in ten',
+    (algorithm) => {
+      const settings = { [ALGORITHM]: algorithm };
+      const decision = verdictOf(FILE, BOUND, settings);
+      expect(decision.verdict).toBe('fail');
+      expect(decision.followUp.heldUntil_s! / 3600).toBeCloseTo(13.9, 0);
+      expect(Math.abs(decision.expectations[0]!.metric!.value! - 0.58)).toBeLessThan(0.05);
+      expectReplay(FILE, decision, settings);
+    },
+  );
+
+  test.each<[string, string, Settings]>([
+    ['the busiest keys use it up', BOUND, perKey('zipf(1000, 1)', '10000')],
+    ['all keys use it up', BOUND, perKey('uniform(100)', '8000')],
+    ['its last hour is refused', 'availability(users) > 50% in every 10s', { [LIMIT]: '1650000' }],
+    ...['gcra', 'leaky-bucket', 'limit-req'].map((algorithm): [string, string, Settings] => [
+      `it is the burst of ${algorithm}`,
+      BOUND,
+      {
+        [ALGORITHM]: algorithm,
+        'nodes.quota.params.burst': '1000000',
+        ...(algorithm !== 'gcra' && { 'nodes.quota.params.undelayedBurst': 'unlimited' }),
+      },
+    ]),
+  ])('fails if %s', (_, bound, settings) => {
+    expect(verdictOf(FILE, bound, settings).verdict).toBe('fail');
+  });
+
+  test.each<[string, Settings]>([
+    ['it suffices', { [LIMIT]: '2000000' }],
+    ['only chance makes a key seem busier', perKey('uniform(100)', '22000')],
+    ['each of many keys sends a little', perKey('uniform(100k)', '100')],
+    ['only the peak of the day exceeds its rate', { 'clients.users.arrivals': 'daily(10/s, peak=2)' }],
+  ])('passes without a test if %s', (_, settings) => {
+    const { verdict, followUp } = verdictOf(FILE, BOUND, settings);
+    expect([verdict, followUp.projected]).toEqual(['pass', undefined]);
+  });
+
+  test('passes if the bound allows the refusals', () => {
+    const { verdict, followUp } = verdictOf(FILE, 'availability(users) > 40%');
+    expect([verdict, followUp.projected?.resource]).toEqual(['pass', 'rate limit']);
+  });
+});
+
+describe('a queue without consumers, which is full after 5 days,', () => {
+  const FILE = `
+duration: 20s
+warmUp: 2s
+nodes:
+  api: { model: service, params: { operations: [ publish audit ] } }
+  audit: { model: queue, params: { consumers: [], queueLimit: 8640000 } }
+clients: { users: { target: api, arrivals: poisson(20/s) } }`;
+  const BOUND = 'availability(users) > 90%';
+  const param = (name: string, value: string) => ({ [`nodes.audit.params.${name}`]: value });
+
+  test.each([{}, param('ttl', '10d')])('fails the publishers (%o)', (settings) => {
+    const decision = verdictOf(FILE, BOUND, settings);
+    expect(decision.verdict).toBe('fail');
+    expect(Math.abs(decision.followUp.heldUntil_s! / DAY_S - 5)).toBeLessThan(1);
+    expectReplay(FILE, decision, settings);
+  });
+
+  test.each([
+    ['it is ten times as large', param('queueLimit', '86400000')],
+    ['it drops old messages', param('overflow', 'drop-head')],
+    ['its messages expire sooner', param('ttl', '4d')],
+  ])('passes if %s', (_, settings) => {
+    expect(verdictOf(FILE, BOUND, settings).verdict).toBe('pass');
   });
 });
 
