@@ -197,7 +197,13 @@ export const warningTexts = ({
   ...(steadiness?.exempt ?? []).map(exemptText),
 ];
 
-function lastingEpisodeText({ name, group, every_s, followed_s, count }: ReasonOf<'lasting episode'>): string {
+function lastingEpisodeText({
+  name,
+  group,
+  every_s,
+  followed_s,
+  count,
+}: ReasonOf<'lasting episode'>): string {
   const sum = count
     ? `${formatCount(count)} of them overload the system or miss an expectation, which takes about ${roughTime(count * every_s)}`
     : 'they add up to more than a run could test';

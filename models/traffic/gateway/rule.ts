@@ -16,7 +16,13 @@ export function allowanceOf({ algorithm, limit, period, burst, delay }: Rule): B
   const common = { meter: 'rate limit', refill: (limit * SECOND) / period };
   if (limit === Infinity) return undefined;
   if (isWindow(algorithm))
-    return { ...common, path: 'limit', size: limit, isCapacity: true, window: { path: 'period', length: period } };
+    return {
+      ...common,
+      path: 'limit',
+      size: limit,
+      isCapacity: true,
+      window: { path: 'period', length: period },
+    };
   return algorithm === 'token-bucket' || algorithm === 'gcra' || (burst > 0 && delay >= burst)
     ? { ...common, path: 'burst', size: burst || limit }
     : undefined;

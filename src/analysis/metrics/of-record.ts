@@ -280,7 +280,12 @@ function busiestKeysIn({ keys, capacity, isRate }: MeterSeries, period: Period) 
     if (keyClass !== undefined && busy > (busiestByClass.get(keyClass) ?? 0))
       busiestByClass.set(keyClass, busy);
   }
-  return { busy: busiest, busiest, ...(isRate && { validated: validatedAreaIn(keys, period) / capacity }), ...(busiestByClass.size > 0 && { busiestByClass }) };
+  return {
+    busy: busiest,
+    busiest,
+    ...(isRate && { validated: validatedAreaIn(keys, period) / capacity }),
+    ...(busiestByClass.size > 0 && { busiestByClass }),
+  };
 }
 
 /** The counters that have counted in a period. */

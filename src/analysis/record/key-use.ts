@@ -85,7 +85,11 @@ export class KeyUseRecorder {
   }
 
   read(): KeyUse {
-    return { classes: this.classes.slice(), entries: this.entries.slice(0, this.end), ...(this.misses !== undefined && { isSampled: true }) };
+    return {
+      classes: this.classes.slice(),
+      entries: this.entries.slice(0, this.end),
+      ...(this.misses !== undefined && { isSampled: true }),
+    };
   }
 
   private addKey(key: string | number, keyClass: string | undefined): number {

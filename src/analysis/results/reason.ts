@@ -89,13 +89,19 @@ export const reason = z
         durationNeeded_s: number('The duration with which the runs would have it by themselves.'),
       },
     ),
-    worded('lasting episode', 'The effect of an episode did not end, and those of 30 days may add up to a miss.', {
-      group: text('The node group or client group that has it.'),
-      name: text('What happens.'),
-      every_s: number('The mean time between two occurrences.'),
-      followed_s: number('The time for which the effect of one occurrence was seen to last.'),
-      count: number('A number of occurrences that together miss an expectation or build up a backlog, if the budget allowed that test.').exactOptional(),
-    }),
+    worded(
+      'lasting episode',
+      'The effect of an episode did not end, and those of 30 days may add up to a miss.',
+      {
+        group: text('The node group or client group that has it.'),
+        name: text('What happens.'),
+        every_s: number('The mean time between two occurrences.'),
+        followed_s: number('The time for which the effect of one occurrence was seen to last.'),
+        count: number(
+          'A number of occurrences that together miss an expectation or build up a backlog, if the budget allowed that test.',
+        ).exactOptional(),
+      },
+    ),
     worded('near collapse', 'The system may collapse by chance within 30 days, or only later.', {
       group: text('The node group whose queue sustains the collapse.'),
       mean_s: number('The estimate of the mean time until then.'),

@@ -123,7 +123,10 @@ function variantOf(scenario: PlannedScenario, projection: Projection, period: Du
 }
 
 /** Whether the test has reached the limit and, after a kill, has recovered. */
-function showsEffect({ scenario, evaluator }: Trial, { group, resource, outcome, window }: Projection): boolean {
+function showsEffect(
+  { scenario, evaluator }: Trial,
+  { group, resource, outcome, window }: Projection,
+): boolean {
   const stocks = evaluator.steadiness.stocks.all();
   if (outcome === 'grows' || window) return true;
   if (outcome === 'spent')

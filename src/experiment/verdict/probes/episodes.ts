@@ -140,7 +140,8 @@ function* testEpisode(
     !isOver(pilot) && lasts > 0 && pilot.evaluator.steadiness.drifts.every(({ kind }) => kind !== 'queue');
   const isCutShort = !isComplete(forced) || !(isSteady || (isOver(pilot) && hasRecovered(pilot)));
   const hasStatedEnd = lasts > 0 || streak !== undefined;
-  const accumulates = isCutShort || hasStatedEnd ? undefined : yield* accumulation(episode, pilot, calm, inquiry);
+  const accumulates =
+    isCutShort || hasStatedEnd ? undefined : yield* accumulation(episode, pilot, calm, inquiry);
   return { episode, forced, isCutShort, accumulates };
 }
 

@@ -6,11 +6,12 @@
 
 import { PROJECTION_HORIZON, type Stock } from '../../../../analysis/record/stocks.js';
 import type { Reason } from '../../../../analysis/results/reason.js';
-import { shiftOf } from '../../../../analysis/stats/drift.js';
+import { ERRORS_MIN, shiftOf } from '../../../../analysis/stats/drift.js';
 import { numbersFrom } from '../../../../kernel/collect.js';
-import { SECOND } from '../../../../kernel/time.js';
+import { type Duration, SECOND } from '../../../../kernel/time.js';
 import { FAULTS_MAX, occurrencesOf } from '../../../../sim/faults/index.js';
 import { continuing } from '../../../run/earlier-runs.js';
+import { slowestWorkOf } from '../../../run/milestones.js';
 import { withTimes } from '../../../run/other-times.js';
 import type { PlannedScenario } from '../../../run/run-plan.js';
 import { BEGINNING, GROWTH, SEEDS } from '../../constants.js';
@@ -33,10 +34,15 @@ import { countsIn, lengthOf, type Rated } from './rates.js';
  *
  * @param pilot a run with one forced occurrence
  */
-export function* accumulation(episode: Rated, pilot: Trial, calm: Trial, inquiry: Inquiry): Procedure<Reason | undefined> {
+export function* accumulation(
+  episode: Rated,
+  pilot: Trial,
+  calm: Trial,
+  inquiry: Inquiry,
+): Procedure<Reason | undefined> {
   const { group, name, rate } = episode;
-  const expected = Math.floor(rate.value * PROJECTION_HORIZON);
-  const lasting = expected > 1 ? yield* followed(episode, pilot, calm, inquiry) : undefined;
+  const lasting =
+    rate.value * PROJECTION_HORIZON >= 2 ? yield* followed(episode, pilot, calm, inquiry) : undefined;
   if (lasting === undefined) return undefined;
   const reason = {
     kind: 'lasting episode',
@@ -45,8 +51,9 @@ export function* accumulation(episode: Rated, pilot: Trial, calm: Trial, inquiry
     every_s: 1 / rate.value / SECOND,
     followed_s: (lasting.scenario.duration - pilot.scenario.plan!.forced!.at) / SECOND,
   } as const;
-  for (let count = 1, last = calm; count < expected; ) {
-    count = Math.min(expected, GROWTH * count);
+  const most = mostAtOnce(episode, lasting, reason.followed_s * SECOND);
+  for (let count = 1, last = calm; count < most;) {
+    count = Math.min(most, GROWTH * count);
     if (count > FAULTS_MAX || GROWTH * costOf(last) > inquiry.workLeft / SEEDS.min) return reason;
     last = yield* trialOf(afterMany(count, pilot, calm), inquiry.models, seedsIn(pilot, 1));
     if (!isComplete(last)) return reason;
@@ -56,12 +63,16 @@ export function* accumulation(episode: Rated, pilot: Trial, calm: Trial, inquiry
 }
 
 /** The longest run, if the forced request still comes back at its end, or a resource is still held. */
-function* followed(episode: Rated, pilot: Trial, calm: Trial, { models }: Inquiry): Procedure<Trial | undefined> {
+function* followed(
+  episode: Rated,
+  pilot: Trial,
+  calm: Trial,
+  { models }: Inquiry,
+): Procedure<Trial | undefined> {
   const held = heldIn(pilot, calm);
   const lasts = (trial: Trial) =>
-    mayComeBack(countsIn(trial.evaluator.runs[0]!, episode)?.recurredAt, trial) ||
-    heldIn(trial, calm).some((stock) => held.some((each) => isSame(each, stock)));
-  for (let last = pilot; lasts(last); ) {
+    recurs(episode, trial) || heldIn(trial, calm).some((stock) => held.some((each) => isSame(each, stock)));
+  for (let last = pilot; lasts(last);) {
     const duration = GROWTH * last.scenario.duration;
     // Even the largest system may grow once.
     if (last !== pilot && (duration > precautionReach(last) || isSuspected(last))) return last;
@@ -73,14 +84,29 @@ function* followed(episode: Rated, pilot: Trial, calm: Trial, { models }: Inquir
   return undefined;
 }
 
+const recurs = (episode: Rated, trial: Trial): boolean =>
+  mayComeBack(countsIn(trial.evaluator.runs[0]!, episode)?.recurredAt, trial);
+
+/** The occurrences whose effects may overlap within 30 days. Work that is slower than the run explains an effect, and ends it. */
+function mostAtOnce(episode: Rated, lasting: Trial, followedFor: Duration): number {
+  const all = Math.floor(episode.rate.value * PROJECTION_HORIZON);
+  const slowest = slowestWorkOf(lasting.scenario);
+  if (recurs(episode, lasting) || slowest < followedFor) return all;
+  const usual = episode.rate.value * slowest;
+  return Math.min(all, Math.ceil(usual + ERRORS_MIN * Math.sqrt(usual)));
+}
+
 const isSame = (a: Stock, b: Stock): boolean => a.kind === b.kind && a.group === b.group && a.name === b.name;
 
 /** The limited resources of which a run uses more at its end than the calm runs do. */
 function heldIn(trial: Trial, { evaluator: { steadiness } }: Trial): Stock[] {
   const endOf = ({ levels }: Stock) => levels.slice(-Math.ceil(BEGINNING * levels.length));
-  const steady = steadiness.stocks.all().filter((own) => !steadiness.drifts.some((each) => isSame(each, own)));
+  const steady = steadiness.stocks
+    .all()
+    .filter((own) => !steadiness.drifts.some((each) => isSame(each, own)));
   return trial.evaluator.steadiness.stocks.all().filter((stock) => {
-    const usual = stock.kind === 'use' && stock.limit < Infinity && steady.find((each) => isSame(each, stock));
+    const usual =
+      stock.kind === 'use' && stock.limit < Infinity && steady.find((each) => isSame(each, stock));
     return usual && shiftOf(endOf(usual), endOf(stock), stock.grain / 2) < 0;
   });
 }
@@ -103,5 +129,6 @@ function afterMany(count: number, { scenario }: Trial, calm: Trial): PlannedScen
 
 const hasNewBacklog = ({ evaluator }: Trial, calm: Trial): boolean =>
   evaluator.steadiness.drifts.some(
-    (drift) => drift.kind === 'queue' && !calm.evaluator.steadiness.drifts.some((each) => isSame(each, drift)),
+    (drift) =>
+      drift.kind === 'queue' && !calm.evaluator.steadiness.drifts.some((each) => isSame(each, drift)),
   );

@@ -38,19 +38,23 @@ test.each<[string, string, Settings]>([
   expect(decided(scenarioOf(branch, settings), 3).verdict).toBe('pass');
 });
 
-test('requests that hang, and each keep a thread, are named', () => {
+// One request in 2.8 h hangs, so 30 days have 259.
+test.each([
+  ['1000h', [{ kind: 'lasting episode', count: 64 }]],
+  ['4h', []],
+])('requests that keep one of 40 threads for %s leave the reasons %o', (time, reasons) => {
   const file = `
 duration: 32s
 warmUp: 2s
 effort: 0.02
 nodes:
-  api: { model: service, params: { threads: 8, operations: [ wait 10ms, by chance: { 0.0005%: [ wait 1000h ] } ] } }
+  api: { model: service, params: { threads: 40, operations: [ wait 10ms, by chance: { 0.0005%: [ wait ${time} ] } ] } }
 clients:
   users: { target: api, arrivals: poisson(20/s), timeout: 1s }
 expect: [ availability(users) > 90% ]`;
   const read = parsed(file, {});
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  expect(decided(read.scenario, 3).reasons).toMatchObject([{ kind: 'lasting episode', count: 16 }]);
+  expect(decided(read.scenario, 3).reasons).toMatchObject(reasons);
 });
 
 test('the redeliveries of a poison message are no further occurrences', () => {
