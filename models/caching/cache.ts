@@ -26,11 +26,13 @@ import { commonCacheFields, handlers, requestThrough, serveInvalidate } from './
 import { appliesWhen, checkPatterns, patternParams } from './cache/params.js';
 import { respondToPeer } from './cache/replicas.js';
 import { type Caching, createState, isRead } from './cache/state.js';
+import { capacity } from './capacity.js';
 import { cached } from './demand.js';
 import { cacheTraits } from './plain-ratio.js';
 
 const definitions = {
   ...patternParams,
+  capacity,
   partitioner: shared.partitioner(
     [...ALGORITHMS.map(({ name }) => name), 'none'],
     'rendezvous',

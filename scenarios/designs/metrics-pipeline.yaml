@@ -19,7 +19,10 @@ nodes:
     params: { log: kafka, operations: [ compute 45ms, call store.write ] }
   store:
     model: database
-    params: { cores: 4, service: 4ms, engine: { kind: lsm, stored: 20GB, recordSize: 50KB } }
+    params:
+      cores: 4
+      service: 4ms
+      engine: { kind: lsm, stored: 20GB, recordSize: 50KB, cache: 1GiB, disk: { iops: 3000, bandwidth: 125MB/s, latency: 0.5ms } }
 clients:
   agents:
     target: kafka

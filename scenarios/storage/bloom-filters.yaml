@@ -20,7 +20,7 @@ nodes:
         recordSize: 1KB
         cache: 256MB
         bloomBitsPerKey: 10
-        disk: { iops: 3000, latency: 0.5ms }
+        disk: { iops: 3000, bandwidth: 125MB/s, latency: 0.5ms }
 clients:
   app: { target: db, arrivals: poisson(500/s), operations: { read: 100% }, keys: uniform(10000) }
 expect:

@@ -17,7 +17,7 @@ nodes:
         kind: b-tree
         stored: 40GB
         cache: 8GB
-        disk: { iops: 300, burstIops: 3000, burstCredits: 5.4M, bandwidth: 128MB/s }
+        disk: { iops: 300, burstIops: 3000, burstCredits: 5.4M, bandwidth: 128MB/s, latency: 0.5ms }
 network: { latency: 0.25ms }
 clients:
   app:

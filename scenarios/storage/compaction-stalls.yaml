@@ -18,7 +18,8 @@ nodes:
         kind: lsm
         stored: 100GB
         recordSize: 300KB
-        disk: { iops: 3000, bandwidth: 125MB/s }
+        cache: 1GiB
+        disk: { iops: 3000, bandwidth: 125MB/s, latency: 0.5ms }
 clients:
   app: { target: db, arrivals: poisson(20/s), operations: { write: 100% }, keys: uniform(10000), timeout: 10s }
 expect:

@@ -18,7 +18,7 @@ nodes:
         stored: 100GB
         recordSize: 1kB
         cache: 8GB
-        disk: { iops: 1000, bandwidth: 40MB/s }
+        disk: { iops: 1000, bandwidth: 40MB/s, latency: 0.5ms }
     disk: { sync: 0ms }
 network: { latency: 0.25ms }
 clients:

@@ -20,6 +20,15 @@ export interface Fact {
   readonly noun?: string;
 }
 
+/** A fact that is a key within a structured parameter. Its value must have the same path in what the parameter's `read` returns. */
+export interface InnerFact {
+  /** A `speed` is a whole number of operations per second, and `memory` is a size of which more is favourable. */
+  readonly kind: 'count' | 'speed' | 'bandwidth' | 'memory' | 'duration';
+  /** As `read` returns it. */
+  readonly default: number;
+  readonly fact: Fact;
+}
+
 /** Adds a fact to the definition of a count, a bandwidth, a size, a duration, a delay, or steps whose default is one `compute`. */
 export const asFact = <const S extends object>(spec: S, fact: Fact): S => ({ ...spec, fact });
 

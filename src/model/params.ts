@@ -7,7 +7,7 @@
 
 import type { Duration } from '../kernel/time.js';
 import type { Change } from './change.js';
-import type { Fact } from './facts.js';
+import type { Fact, InnerFact } from './facts.js';
 import type { CallResult, NodeId, RequestSpec } from './message.js';
 import type { Callee } from './policy.js';
 import type { Process } from './process.js';
@@ -21,6 +21,8 @@ export type ParamSpec = KindSpec & {
   readonly none?: number;
   readonly changes?: readonly Change[];
   readonly fact?: Fact;
+  /** The facts within a structured parameter, by their paths, such as `disk.iops`. */
+  readonly innerFacts?: Readonly<Record<string, InnerFact>>;
   /** The value that a built-in model had by default up to the release `until` of Foretell. Its replay files keep it. */
   readonly former?: { readonly value: string | number | boolean; readonly until: string };
 };

@@ -1,5 +1,6 @@
 /** The reference page of facts, from their declarations. */
 import { builtinModels } from '../../dist/models/index.js';
+import { innerText } from '../../dist/src/scenario/defaults/facts.js';
 import { CLIENT } from '../../dist/src/scenario/keys/client.js';
 import { NODE } from '../../dist/src/scenario/keys/node.js';
 import { START_TIMES } from '../../dist/src/sim/deployments/lifecycle.js';
@@ -13,9 +14,13 @@ const cellsOf = ({ fact: { range, source }, default: ordinary = 'unlimited' }) =
 ];
 
 const factsIn = (settings, prefix = '') =>
-  Object.entries(settings).flatMap(([key, setting]) =>
-    setting.fact ? [[prefix + key, setting]] : factsIn(setting.keys ?? {}, `${prefix}${key}.`),
-  );
+  Object.entries(settings).flatMap(([key, setting]) => [
+    ...(setting.fact ? [[prefix + key, setting]] : factsIn(setting.keys ?? {}, `${prefix}${key}.`)),
+    ...Object.entries(setting.innerFacts ?? {}).map(([path, { kind, default: value, fact }]) => [
+      `${key}.${path}`,
+      { fact, default: innerText(kind, value) },
+    ]),
+  ]);
 
 export function factsPage() {
   const params = builtinModels.flatMap(({ name, params }) =>

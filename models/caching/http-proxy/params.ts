@@ -17,13 +17,14 @@ import { messageSizeParams } from '../../kit/message-size.js';
 import { noChanges, shared, upstreamParams } from '../../kit/params.js';
 import { NGINX_1_22, NGINX_1_30, NGINX_BODY_MAX } from '../../kit/proxy-versions.js';
 import { rule } from '../../kit/rule.js';
+import { capacity } from '../capacity.js';
 import { HEADERS } from '../http-head.js';
 import { hitRatio, restart } from '../plain-ratio.js';
 import { start } from '../start.js';
 import { PROGRAMS, SQUID, TRAFFICSERVER, VARNISH } from './programs.js';
 
 const unlimited = { unlimited: true };
-const { eviction, capacity, memory, valueSize } = cacheParams;
+const { eviction, memory, valueSize } = cacheParams;
 const staleTime = (when: string) =>
   orNone(duration('none', `How long an expired response may still be served ${when}`, unlimited), 0);
 const definitions = {

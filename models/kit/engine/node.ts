@@ -11,7 +11,7 @@ import {
 } from '../../../src/model/index.js';
 import { type EngineSettings, KINDS } from './params.js';
 import type { Amplification, Engine, EngineKind, Host, WriteCost } from './types.js';
-import { type DiskSettings, OPERATION_MAX, Volume } from './volume.js';
+import { type DiskSettings, OPERATION_MAX, peakIopsOf, Volume } from './volume.js';
 
 // biome-ignore lint/suspicious/noExplicitAny: this works for every model that has the parameter `engine`
 export type Ctx = Context<any>;
@@ -200,12 +200,12 @@ class Demand {
 
   add(operations: number, bytes: number): void {
     this.operations += operations;
-    this.seconds += Math.max(operations / this.disk.burstIops, bytes / this.disk.bandwidth);
+    this.seconds += Math.max(operations / peakIopsOf(this.disk), bytes / this.disk.bandwidth);
   }
 
   report(meter: Meter, elapsed: Duration, { logBytes, transfers }: WriteCost): void {
     const { backlog, records } = this;
-    const { iops, burstIops, burstCredits } = this.disk;
+    const { iops, burstCredits } = this.disk;
     for (const { operations, bytes } of transfers) this.add(records * operations, records * bytes);
     // On a busy disk, group commit makes each log write full-sized. A bursting disk is not busy, so each write counts.
     const full = (records * logBytes) / OPERATION_MAX;
@@ -222,7 +222,7 @@ class Demand {
     this.behind = Math.max(0, this.behind + this.seconds - interval);
     meter.offered(this.operations);
     meter.completed(completed);
-    const beyondBurstRate = Math.min(backlog.operations, this.behind * burstIops);
+    const beyondBurstRate = Math.min(backlog.operations, this.behind * peakIopsOf(this.disk));
     meter.queued(Math.max(backlog.operations - burstCredits, beyondBurstRate));
     const spent = burstCredits - this.credits;
     if (spent > 0) meter.spent(spent / burstCredits, (spent / iops) * SECOND);

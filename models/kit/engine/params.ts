@@ -1,6 +1,6 @@
 /** The parameter `engine` of a store, and the metrics of an engine. */
 
-import type { BurstAllowance } from '../../../src/model/index.js';
+import type { BurstAllowance, InnerFact } from '../../../src/model/index.js';
 import {
   change,
   count,
@@ -24,6 +24,42 @@ const COMMON = ['kind', 'stored', 'recordSize', 'cache', 'disk'];
 const STORED_MAX = 1e15;
 const IOPS_MAX = 100_000_000;
 
+const VOLUMES = 'An estimate, from a small network volume of SSDs to a local NVMe disk';
+
+/** The defaults of the disk are the baseline of an Amazon EBS gp3 volume. */
+const FACTS = {
+  'disk.iops': {
+    kind: 'speed',
+    default: 3000,
+    fact: { range: [500, 400_000], source: VOLUMES, seenIn: 'disk', noun: 'IOPS limit' },
+  },
+  'disk.bandwidth': {
+    kind: 'bandwidth',
+    default: 125e6,
+    fact: { range: ['100MB/s', '2GB/s'], source: VOLUMES, seenIn: 'disk', noun: 'disk bandwidth' },
+  },
+  'disk.latency': {
+    kind: 'duration',
+    default: 500 * MICROSECOND,
+    fact: {
+      range: ['100us', '2ms'],
+      source: 'An estimate, from a local NVMe disk to a network volume of SSDs',
+      seenIn: 'disk',
+      noun: 'disk latency',
+    },
+  },
+  cache: {
+    kind: 'memory',
+    default: GIB,
+    fact: {
+      range: ['128MiB', '256GiB'],
+      source:
+        'An estimate, from the usual `shared_buffers` of a new PostgreSQL to the memory of a large machine',
+      noun: 'cache size',
+    },
+  },
+} as const satisfies Record<string, InnerFact>;
+
 const engine = structured(
   'The storage engine of each node and its disk, such as `{ kind: b-tree, stored: 100GB, cache: 8GB, disk: { iops: 3000 } }`. ' +
     'See docs/how-to/storage-engines.md. Without it, the amount of data and the write rate do not affect the disk',
@@ -32,7 +68,7 @@ const engine = structured(
 );
 
 export const engineParams = withChanges(
-  { engine },
+  { engine: { ...engine, innerFacts: FACTS } },
   {
     engine: [
       change.hardware('disk', { within: 'disk.iops', start: 3000 }),
@@ -74,25 +110,24 @@ function readEngine(given: Given): EngineSettings {
   const common = {
     recordSize,
     stored: sizeIn(given.get('stored'), 10e9, recordSize, STORED_MAX, 'a size from recordSize to 1000TB'),
-    cache: sizeIn(given.get('cache'), GIB, 0, STORED_MAX, 'a size of at most 1000TB'),
+    cache: sizeIn(given.get('cache'), FACTS.cache.default, 0, STORED_MAX, 'a size of at most 1000TB'),
     disk: readDisk(given.get('disk')),
   };
   return { kind, ...common, ...KINDS[kind].read(given, common) };
 }
 
-/** The defaults are the baseline of an Amazon EBS gp3 volume. */
 function readDisk(given: Given): DiskSettings {
   given.fields(['iops', 'bandwidth', 'latency', 'burstIops', 'burstCredits']);
-  const iops = countIn(given.get('iops'), 3000, 1, IOPS_MAX);
+  const iops = countIn(given.get('iops'), FACTS['disk.iops'].default, 1, IOPS_MAX);
   const burst = given.get('burstIops');
   const credits = given.get('burstCredits');
   if ((burst.json === undefined) !== (credits.json === undefined))
     (burst.json === undefined ? credits : burst).fail('both burstIops and burstCredits, or neither');
   return {
     iops,
-    bandwidth: bandwidthOr(given.get('bandwidth'), 125e6),
-    latency: durationOr(given.get('latency'), 500 * MICROSECOND),
-    burstIops: countIn(burst, iops, iops, IOPS_MAX),
+    bandwidth: bandwidthOr(given.get('bandwidth'), FACTS['disk.bandwidth'].default),
+    latency: durationOr(given.get('latency'), FACTS['disk.latency'].default),
+    burstIops: countIn(burst, 0, iops, IOPS_MAX),
     burstCredits: countIn(credits, 0, 0, 1e12),
   };
 }

@@ -13,11 +13,13 @@ export interface DiskSettings {
   readonly bandwidth: number;
   /** Added to each transfer that a request waits for. It does not occupy the disk. */
   readonly latency: Duration;
-  /** The operations per second while credits remain. Without a burst, it equals `iops`. */
+  /** The operations per second while credits remain. It is 0 without a burst. */
   readonly burstIops: number;
   /** The initial and maximum balance, in operations. */
   readonly burstCredits: number;
 }
+
+export const peakIopsOf = ({ iops, burstIops }: DiskSettings): number => Math.max(iops, burstIops);
 
 /** A limit in bytes per second, which several jobs may share. */
 export interface Pace {
@@ -118,10 +120,9 @@ export class Volume {
   /** Sets a timer to check the job at the earliest time at which it can end. */
   private watch(running: Running): void {
     const { read, written, pageSize = OPERATION_MAX, pace } = running.job;
-    const { bandwidth, burstIops } = this.settings;
+    const fastest = Math.min(this.settings.bandwidth, peakIopsOf(this.settings) * pageSize);
     const paced = pace === undefined ? Infinity : (pace.rate * (read + written)) / written;
-    const rest =
-      running.left > 0 ? (running.left * SECOND) / Math.min(bandwidth, burstIops * pageSize, paced) : 0;
+    const rest = running.left > 0 ? (running.left * SECOND) / Math.min(fastest, paced) : 0;
     // Check again within about a second, because the job may be shortened meanwhile.
     const wait = running.nextAt - this.clock.now() + Math.min(rest, SECOND);
     this.clock.after(Math.max(1, Math.ceil(wait)), () => {
@@ -134,10 +135,10 @@ export class Volume {
 
   /** Returns the time at which the transfer leaves the queue. */
   private queue(at: Instant, operations: number, bytes: number): Instant {
-    const { iops, bandwidth, burstIops, burstCredits } = this.settings;
+    const { iops, bandwidth, burstCredits } = this.settings;
     const credits = this.balance(at);
     const transfer = bytes / bandwidth;
-    const seconds = Math.max(transfer, operations / burstIops, (operations - credits) / iops);
+    const seconds = Math.max(transfer, operations / peakIopsOf(this.settings), (operations - credits) / iops);
     this.credits = Math.min(burstCredits, credits + seconds * iops - operations);
     this.freeAt = Math.max(at, this.freeAt) + seconds * SECOND;
     return this.freeAt;

@@ -7,6 +7,7 @@ import {
   type Process,
   type Request,
 } from '../../../src/model/index.js';
+import { isRemovedBy, watchChecks } from '../../kit/failed-checks.js';
 import { keyOf } from '../../kit/partitioners/key.js';
 import type { routingParams } from './params.js';
 
@@ -50,7 +51,17 @@ export interface Routing {
 
 type Ctx = Pick<
   Context<Routing>,
-  'params' | 'after' | 'call' | 'controlPlane' | 'fail' | 'groupName' | 'address' | 'ok' | 'random' | 'track'
+  | 'params'
+  | 'after'
+  | 'call'
+  | 'controlPlane'
+  | 'fail'
+  | 'episode'
+  | 'groupName'
+  | 'address'
+  | 'ok'
+  | 'random'
+  | 'track'
 >;
 type Message<K> = Extract<Routing['messages'], { kind: K }>;
 
@@ -69,7 +80,10 @@ export function createState(ctx: Ctx, forgetAfter = 1): State {
   if (check !== 'none')
     for (const [target, { probes }] of targets.entries()) {
       const phase = Math.floor(ctx.random() * checkInterval);
-      for (const probe of probes.keys()) ctx.after(phase, { kind: 'check', target, probe });
+      for (const [probe, own] of probes.entries()) {
+        watchChecks(own, own.node, ctx, () => ctx.controlPlane().isListed(own.node), forgetAfter);
+        ctx.after(phase, { kind: 'check', target, probe });
+      }
     }
   return { targets, forgetAfter, forced: undefined };
 }
@@ -99,7 +113,7 @@ export const handlers = {
     ctx.ok(request, null);
   },
   *check(state: State, message: Message<'check'>, ctx: Ctx): Process {
-    const { check, checkOperation, checkInterval, checkTimeout, rise, fall } = ctx.params;
+    const { check, checkOperation, checkInterval, checkTimeout, rise } = ctx.params;
     const target = state.targets[message.target]!;
     const probe = target.probes[message.probe]!;
     const control = ctx.controlPlane();
@@ -113,7 +127,8 @@ export const handlers = {
       probe.agreed = ok === probe.passing ? probe.agreed + 1 : 0;
       if (ok !== probe.passing) probe.against++;
       else if (!probe.passing || probe.agreed >= state.forgetAfter) probe.against = 0;
-      if (probe.against >= (probe.passing ? fall : rise)) Object.assign(probe, { passing: ok, against: 0 });
+      if (probe.passing ? isRemovedBy(probe, ok, probe.against) : probe.against >= rise)
+        Object.assign(probe, { passing: !probe.passing, against: 0 });
     }
     const healthy = target.probes.some(({ node, passing }) => passing && control.isListed(node));
     if (healthy === target.healthy) return;

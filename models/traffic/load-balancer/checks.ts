@@ -5,6 +5,7 @@
  * steps of the operation, including calls to other services.
  */
 import { CONNECT, type Duration, type Process } from '../../../src/model/index.js';
+import { isRemovedBy, watchChecks } from '../../kit/failed-checks.js';
 import { isHaproxy } from '../../kit/proxy-versions.js';
 import { update } from './rotation.js';
 import type { Ctx, Server, State } from './types.js';
@@ -36,6 +37,7 @@ export function startChecks({ servers }: State, ctx: Ctx): void {
 export function startChecking(server: Server, delay: Duration, ctx: Ctx): void {
   if (ctx.params.check === 'none' || server.isChecked) return;
   server.isChecked = true;
+  watchChecks(server, server.id, ctx, () => server.listed && server.admin !== 'disabled');
   ctx.after(delay, { kind: 'check', server: server.id });
 }
 
@@ -49,17 +51,17 @@ export function presumeHealthy(server: Server, { params }: Ctx): void {
 }
 
 export function* checkWhileListed(state: State, server: Server, ctx: Ctx): Process {
-  const { check, checkOperation, checkInterval, rise, fall } = ctx.params;
+  const { check, checkOperation, checkInterval, rise } = ctx.params;
   const request = check === 'connect' ? CONNECT : { f: checkOperation[0] ?? HEALTH, key: 'health' };
   for (; server.listed; yield* ctx.sleep(checkInterval)) {
     if (server.admin === 'disabled') continue;
     const result = yield* ctx.call(server.id, request, state.policies.check);
     server.streak = result.ok === server.passing ? 0 : server.streak + 1;
-    if (server.streak < (server.passing ? fall : rise)) continue;
-    server.passing = result.ok;
+    if (server.passing ? !isRemovedBy(server, result.ok, server.streak) : server.streak < rise) continue;
+    server.passing = !server.passing;
     server.streak = 0;
-    if (!result.ok) {
-      state.checkError = String(result.error);
+    if (!server.passing) {
+      if (!result.ok) state.checkError = String(result.error);
       ctx.count(REMOVED);
     }
     update(state, server, ctx);

@@ -1,16 +1,14 @@
 /** The facts that a file leaves out, and on which a verdict would rest. */
 import { list, mark, oneOf, record, type TypeOf, text, texts } from './definition.js';
 
+/** A count is a number of servers or places, and a speed is the operations per second of one server. */
+export const FACT_UNITS = ['count', 'speed', 'bandwidth', 'memory', 'duration', 'size'] as const;
+
 const question = record('An unstated fact whose ordinary values give different verdicts.', {
   setting: text('The path at which the file can state it, as for --set.'),
   group: text('The node group or client group.'),
   noun: text('What the fact is called.'),
-  unit: oneOf('More of a count or a bandwidth is favourable, and less of a duration or a size.', [
-    'count',
-    'bandwidth',
-    'duration',
-    'size',
-  ]),
+  unit: oneOf('Less of a duration or a size is favourable, and more of the others.', FACT_UNITS),
   assumed: text('The value with which the metrics were measured, in the notation of scenario files.'),
   low: text('The lowest ordinary value.'),
   high: text('The highest ordinary value.'),

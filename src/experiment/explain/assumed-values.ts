@@ -19,8 +19,8 @@ export function assumedIn(
       sumOf(runs, ({ effects }) => effects?.[i]?.[effect] ?? 0) / runs.length;
     const effect = EFFECTS.find((one) => meanOf(one) > (watch?.kind === 'limit' ? NEGLIGIBLE_QUEUE : 0));
     if (effect === undefined) return [];
-    const event = (watch?.kind === 'event' || watch?.kind === 'popularity') && { event: watch.name };
-    return [{ setting: settingOf(each), value, effect, ...event, amount: meanOf(effect) }];
+    const event = watch?.kind === 'fact' ? watch.event : watch && 'name' in watch && watch.name;
+    return [{ setting: settingOf(each), value, effect, ...(event && { event }), amount: meanOf(effect) }];
   });
   assumed.sort((a, b) => EFFECTS.indexOf(a.effect) - EFFECTS.indexOf(b.effect));
   return assumed.length === 0 ? {} : { assumed };

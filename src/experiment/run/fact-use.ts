@@ -11,6 +11,7 @@ import { type Duration, SECOND } from '../../kernel/time.js';
 import type { FactWatch } from '../../scenario/defaults/unstated.js';
 import { STARTS } from '../../sim/deployments/lifecycle.js';
 import { TRAFFIC } from '../../sim/world/wire/traffic.js';
+import { timesOf } from './unstated-effects.js';
 
 /** What the run would have at the unfavourable end of the fact. */
 export interface FactUse {
@@ -25,6 +26,7 @@ const UNKNOWN: FactUse = { load: Infinity, delay: Infinity };
 
 export function useOfFact(group: string, watch: FactWatch, record: RunRecord): FactUse {
   const { seenIn, unit, unfavourable } = watch;
+  if (watch.event !== undefined) return timesOf(watch.event, group, record) > 0 ? UNKNOWN : UNUSED;
   if (seenIn === undefined) return UNKNOWN;
   if (seenIn === STARTS) {
     const { starts = 0 } = record.deployments?.find((of) => of.group === group) ?? {};
@@ -87,7 +89,8 @@ function ofCapacity(
   const uses = members.map((member): FactUse => {
     const { cells } = member;
     const all = cells.filter((cell): cell is GaugeCell => cell !== undefined);
-    const peak = factor * peakOf([member]);
+    // A meter may report a share of its server.
+    const peak = factor * Math.ceil(peakOf([member]));
     if (peak === 0) return UNUSED;
     const service =
       sumOf(all, ({ busy }) => busy) /

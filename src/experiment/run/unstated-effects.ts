@@ -14,7 +14,6 @@ import { SLOTS } from '../../sim/world/listener.js';
 export type Effects = Partial<Record<Assumed['effect'], number>>;
 
 export function effectsOf({ group, watch }: Unstated, record: RunRecord, metrics: Metrics): Effects {
-  const isOwn = ({ node }: { readonly node: string }) => node.startsWith(`${group}/`);
   const failed = (cause: FailedCalls['cause'], counts: (calls: FailedCalls) => boolean) =>
     sumOf(record.failedCalls ?? [], (each) =>
       each.caller === group && each.cause === cause && counts(each) ? each.count : 0,
@@ -23,8 +22,9 @@ export function effectsOf({ group, watch }: Unstated, record: RunRecord, metrics
     resourcesIn(metrics).find((of) => of.group === group && of.name === name);
   switch (watch?.kind) {
     case undefined:
-    case 'fact':
       return {};
+    case 'fact':
+      return watch.event === undefined ? {} : { event: timesOf(watch.event, group, record) };
     case 'load':
       return { load: 1 };
     case 'waiting memory':
@@ -38,12 +38,8 @@ export function effectsOf({ group, watch }: Unstated, record: RunRecord, metrics
         timeout === watch.timeout && watch.callees.includes(callee);
       return { 'timed out': failed(watch.isHandshake ? 'handshake' : 'timeout', isWatched) };
     }
-    case 'event': {
-      const counters = record.counters.filter((each) => each.name === watch.name && isOwn(each));
-      const condition = record.conditions.find((of) => of.group === group && of.condition === watch.name);
-      const observed = evidenceIn(record).filter((of) => of.group === group && of.name === watch.name);
-      return { event: condition?.times ?? sumOf([...counters, ...observed], ({ value }) => value) };
-    }
+    case 'event':
+      return { event: timesOf(watch.name, group, record) };
     case 'popularity': {
       const counters = record.counters.filter(
         ({ name, node }) => name === watch.name && watch.groups.includes(groupOfNode(node)),
@@ -64,4 +60,12 @@ export function effectsOf({ group, watch }: Unstated, record: RunRecord, metrics
       return { rejected: (dropped?.get('full') ?? 0) + (slots?.rejected ?? 0) };
     }
   }
+}
+
+/** How often a group has had a counter, a condition or the evidence of an observer. */
+export function timesOf(name: string, group: string, record: RunRecord): number {
+  const counters = record.counters.filter((each) => each.name === name && each.node.startsWith(`${group}/`));
+  const condition = record.conditions.find((of) => of.group === group && of.condition === name);
+  const observed = evidenceIn(record).filter((of) => of.group === group && of.name === name);
+  return condition?.times ?? sumOf([...counters, ...observed], ({ value }) => value);
 }

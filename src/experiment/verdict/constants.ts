@@ -84,6 +84,8 @@ export const EPISODES = {
   strainMin: 0.05,
   /** The most forced runs for a long-run value that is close to its bound. */
   seedsMax: 24,
+  /** Clients see an episode in a window whose failures or slowest operation exceed all earlier ones by this factor. */
+  standsOut: 4,
 } as const;
 
 /** The time until a collapse by chance. */

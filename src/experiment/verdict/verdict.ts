@@ -217,6 +217,9 @@ export function decided(result: Result, decision: Decision | undefined): Result 
   if (decision === undefined) return result;
   const { verdict, reasons, expectations, followUp, effects } = decision;
   const asks = reasons.some(({ kind }) => kind === 'unstated facts');
+  const withstood = decision.assumed?.filter(
+    ({ setting }) => !result.assumed?.some((own) => own.setting === setting),
+  );
   return {
     ...result,
     verdict,
@@ -231,7 +234,7 @@ export function decided(result: Result, decision: Decision | undefined): Result 
       ...widenedRows(result.rows, expectations, effects),
     }),
     ...(asks && { expectations }),
-    ...(decision.assumed?.length && { assumed: [...(result.assumed ?? []), ...decision.assumed] }),
+    ...(withstood?.length && { assumed: [...(result.assumed ?? []), ...withstood] }),
     ...(Object.keys(followUp).length > 0 && { followUp }),
   };
 }

@@ -4,10 +4,11 @@
  */
 
 import { cached } from '../../kernel/cached.js';
-import { countHolding, numbersFrom, put } from '../../kernel/collect.js';
+import { countHolding, numbersFrom, put, sumOf } from '../../kernel/collect.js';
 import { hashOf, mix } from '../../kernel/hash.js';
 import type { Json } from '../../kernel/json.js';
 import { didYouMean, oneOf } from '../suggest.js';
+import type { KeyBand } from './key-choice.js';
 import { isOwnKey, ownKey } from './own.js';
 
 export type KeyClass = { readonly name: string } & (
@@ -76,11 +77,13 @@ function rotated(index: number): number {
 
 /** The classes of a scenario, as a run uses them. */
 export interface KeyClasses {
+  readonly declared: readonly KeyClass[];
   readonly names: readonly string[];
   readonly of: Classifier;
 }
 
 export const compileKeyClasses = (classes: readonly KeyClass[] = []): KeyClasses => ({
+  declared: classes,
   names: classes.map(({ name }) => name),
   of: classifier(classes),
 });
@@ -140,3 +143,9 @@ export const keysOfClass = cached(
     };
   },
 );
+
+/** The share of the requests that the keys of a class get. */
+export function shareOfClass(keyClass: OneClass, bands: readonly KeyBand[]): number {
+  const below = bands.map(({ end }) => keysOfClass(keyClass, end).length);
+  return sumOf([...bands.entries()], ([i, { each }]) => each * (below[i]! - (below[i - 1] ?? 0)));
+}

@@ -1,18 +1,20 @@
 /** The facts that a file leaves out, and the same scenario with other values of them. */
 
+import { FACT_UNITS } from '../../analysis/results/facts.js';
 import { isCost } from '../../analysis/results/reason-kinds.js';
-import { MILLISECOND, SECOND } from '../../kernel/time.js';
+import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { type Distribution, dividedBy, mean, printDistribution } from '../../language/distributions/index.js';
 import { printMemory } from '../../language/pod-quantity.js';
 import { parseQuantity } from '../../language/quantity.js';
 import { notation } from '../../language/quantity-format.js';
 import { defaultsOf } from '../../language/read-settings.js';
-import type { Fact } from '../../model/facts.js';
+import { CORES_FACT, type Fact } from '../../model/facts.js';
 import { LIFECYCLE, STARTS } from '../../sim/deployments/lifecycle.js';
 import { MIB } from '../../sim/pods/collectors.js';
 import { MEMORY_USE, type MemoryUse } from '../../sim/pods/memory-use.js';
 import { POD } from '../../sim/pods/resources.js';
 import { type OperationSteps, OTHER } from '../../sim/steps/compile.js';
+import { allSteps } from '../../sim/steps/parts.js';
 import type { Work } from '../../sim/steps/work.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { NETWORK } from '../../sim/world/wire/sizes.js';
@@ -35,21 +37,28 @@ export const occupies = (time: UnstatedFact, capacity: UnstatedFact): boolean =>
   time.group === capacity.group &&
   [capacity.watch.seenIn, STARTS].includes(time.watch.seenIn);
 
+/** If the fact is the cores of a group, the mean time of its longest `compute` step. Otherwise 0. */
+export function longestJobAt({ group, watch }: UnstatedFact, { nodes }: Scenario): Duration {
+  if (watch.unit !== 'count' || watch.seenIn !== CORES_FACT.seenIn) return 0;
+  const times = Object.values(nodes.find(({ name }) => name === group)!.params)
+    .flatMap((each) => (typeof each === 'object' && 'steps' in each ? each.steps : []))
+    .flatMap(({ steps }) => [...allSteps(steps)])
+    .map((step) => (step.kind === 'compute' ? mean((step as Work<'compute'>).time) : 0));
+  return Math.max(0, ...times);
+}
+
 /**
  * @param kind that of the declaration
  * @param value the default, as the scenario holds it
  */
 export function watchOfFact({ range, seenIn, noun }: Fact, kind: unknown, value: unknown): FactWatch {
   // A structured fact is an amount of CPU, which is tested in whole cores.
-  const unit =
-    kind === 'count' || kind === 'structured'
-      ? 'count'
-      : kind === 'bandwidth' || kind === 'size'
-        ? kind
-        : 'duration';
+  const unit = kind === 'structured' ? 'count' : (FACT_UNITS.find((each) => each === kind) ?? 'duration');
   const [low, high] = range.map((end) => {
     const read =
-      unit === 'count' ? ({ ok: true, value: Number(end) } as const) : parseQuantity(unit, String(end));
+      unit === 'count' || unit === 'speed'
+        ? ({ ok: true, value: Number(end) } as const)
+        : parseQuantity(unit === 'memory' ? 'size' : unit, String(end));
     if (read.ok && read.value > 0) return read.value;
     throw new TypeError(`the range of a fact needs a ${unit} above zero, but has ${end}`);
   }) as [number, number];
@@ -64,13 +73,15 @@ export function withFactValues<S extends Scenario>(scenario: S, values: readonly
   const stating = (group: NodeGroup): NodeGroup =>
     values.reduce(
       (result, [fact, value]) =>
-        fact.group === group.name
-          ? (withValueAt(
-              fact.path[0] === 'runtime' ? withMemory(result) : result,
-              fact.path,
-              dataOf(fact, value, group),
-            ) as NodeGroup)
-          : result,
+        fact.group !== group.name
+          ? result
+          : isInner(fact)
+            ? withInnerValue(result, [fact, value])
+            : (withValueAt(
+                fact.path[0] === 'runtime' ? withMemory(result) : result,
+                fact.path,
+                dataOf(fact, value, group),
+              ) as NodeGroup),
       group,
     );
   const expect = scenario.expect.map((each) => values.reduce(withResourceOf, each));
@@ -87,6 +98,23 @@ export function withFactValues<S extends Scenario>(scenario: S, values: readonly
     expect,
   };
 }
+
+/** Whether the fact is a key within a structured parameter. */
+const isInner = ({ path }: Unstated): boolean => path[0] === 'params' && path.length > 2;
+
+function withInnerValue(group: NodeGroup, [{ path, watch }, value]: FactValue): NodeGroup {
+  const at = (form: 'value' | 'written') => path.toSpliced(2, 0, form);
+  const written = withValueAt(group, at('written'), innerText(watch.unit, value));
+  return withValueAt(written, at('value'), value) as NodeGroup;
+}
+
+/** The value of a key within a structured parameter, as a file states it. */
+export const innerText = (unit: FactWatch['unit'], value: number): string | number =>
+  unit === 'count' || unit === 'speed'
+    ? value
+    : unit === 'duration'
+      ? notation(unit, value)
+      : `${notation('size', value)}${unit === 'bandwidth' ? '/s' : ''}`;
 
 function withSize(clients: ClientGroup, [{ group, path, watch }, value]: FactValue): ClientGroup {
   if (group !== clients.name || watch.transfer === undefined) return clients;
@@ -112,6 +140,7 @@ const BASE_SHARE = 0.5;
 export function factText([fact, value]: FactValue, { nodes }: Scenario): string {
   const { unit } = fact.watch;
   if (value === Infinity) return 'unlimited';
+  if (isInner(fact)) return String(innerText(unit, value));
   if (unit === 'count') return isPool(fact) ? `pool(${value})` : String(value);
   if (fact.path[0] === 'runtime') return printMemory(Math.round(value));
   if (unit === 'size') return notation(unit, value);

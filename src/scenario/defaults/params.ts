@@ -15,7 +15,7 @@ import { visible } from '../read/params.js';
 import { sharesCores } from '../resized.js';
 import type { NodeGroup, Scenario } from '../scenario.js';
 import type { Models } from '../source.js';
-import { watchOfFact } from './facts.js';
+import { innerText, watchOfFact } from './facts.js';
 import type { IsStated, Unstated, Watch } from './unstated.js';
 
 /** For threads and pools that the file lists as `unknown`. */
@@ -94,6 +94,7 @@ export function unstatedParams(
         : {
             ...watchOfFact(own, kind, capacity),
             ...(isUnseen(own, params) && { seenIn: undefined }),
+            ...(typeof evidence === 'string' && { event: evidence }),
             ...(param in preset && { isOfProduct: true }),
           };
     if (evidence !== undefined && capacity !== Infinity) return watchFor(param, evidence);
@@ -102,6 +103,7 @@ export function unstatedParams(
     return capacity < Infinity ? { kind: 'limit', resource, capacity, limitsHandshakes } : undefined;
   };
   return Object.entries<ParamSpec>(model.params).flatMap(([param, spec]): Unstated[] => {
+    if (spec.innerFacts) return unused.includes(param) ? [] : unstatedWithin(group, param, spec, isStated);
     const watch = watchOf(param, spec);
     const hunt =
       ofHunts[param] ?? (isStated('start') || unused.includes(param) ? undefined : coldStartOf(spec));
@@ -110,6 +112,22 @@ export function unstatedParams(
     const text = spec.kind === 'steps' ? `[ ${tree} ]` : String(tree);
     const values = hunt !== undefined && { values: { ordinary: params[param], hunt } };
     return [{ section: 'nodes', group: name, path: ['params', param], text, ...values, watch }];
+  });
+}
+
+/** The unstated facts within a structured parameter that the file states. */
+function unstatedWithin(
+  { name, params }: NodeGroup,
+  param: string,
+  { innerFacts = {} }: ParamSpec,
+  isStated: IsStated,
+): Unstated[] {
+  if ((params[param] as { readonly value?: object }).value === undefined) return [];
+  return Object.entries(innerFacts).flatMap(([key, { kind, fact, default: value }]): Unstated[] => {
+    const path = ['params', param, ...key.split('.')];
+    if (isStated('nodes', name, ...path)) return [];
+    const watch = watchOfFact(fact, kind, value);
+    return [{ section: 'nodes', group: name, path, text: String(innerText(kind, value)), watch }];
   });
 }
 

@@ -1,4 +1,5 @@
 /** The values that a scenario file leaves out, and that can decide an answer. Plain data. */
+import type { FactQuestion } from '../../analysis/results/facts.js';
 import type { Duration } from '../../kernel/time.js';
 
 export interface Unstated {
@@ -14,10 +15,10 @@ export interface Unstated {
   readonly watch?: Watch | undefined;
 }
 
-/** A fact with its values, as a count, in bytes per second, in ns or in bytes. See `model/facts.ts`. */
+/** A fact with its values, as a number, in bytes per second, in ns or in bytes. See `model/facts.ts`. */
 export interface FactWatch extends Record<'seenIn' | 'noun', string | undefined> {
   readonly kind: 'fact';
-  readonly unit: 'count' | 'bandwidth' | 'duration' | 'size';
+  readonly unit: FactQuestion['unit'];
   /** The value that is simulated. For a distribution it is the mean. */
   readonly ordinary: number;
   readonly unfavourable: number;
@@ -35,6 +36,8 @@ export interface FactWatch extends Record<'seenIn' | 'noun', string | undefined>
     /** The entries of the table of sizes that a single size fills. */
     readonly entries: readonly string[];
   };
+  /** The counter that shows that the capacity was exceeded, if no resource does. */
+  readonly event?: string;
   /** Set if the value is that of a named product, so a failure does not rest on a guess. */
   readonly isOfProduct?: true;
 }

@@ -197,7 +197,7 @@ export class CompiledClients implements Clients {
     this.operations.create = newPending.bind(undefined, this);
     this.regions = regionMetrics(world, this.nodes, group.placement, bounded);
     this.mix = new Mix(group, stream, world.kinds, () => world.nodes.length);
-    this.mix.declareEpisodes((spec) => world.episodes.declare(name, spec));
+    this.mix.declareEpisodes((spec) => world.episodes.declare(name, spec), world.keyClasses);
     this.sessions = new Sessions(count, allocate);
     this.firstSeed = firstSeedOf(stream);
     if (arrivals.kind !== 'closed') {
@@ -222,7 +222,7 @@ export class CompiledClients implements Clients {
     const { world } = this.tier;
     const client = own ?? this.clients[this.pick === undefined ? 0 : this.pick()]!;
     const kind = mix.nextKind();
-    const key = mix.nextKey();
+    const key = mix.nextKey(kind);
     const value = mix.valueFor(kind, key);
     const { op, part, needsIdentity } = itemAt(this.named, kind.index) ?? this.addNamed(kind);
     spec.f = op.name;

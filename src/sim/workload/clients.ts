@@ -203,7 +203,7 @@ class Driver {
     this.edges = mapped(members, (id) => world.callers.edge(world.nodes[id]!, targets, undefined));
     this.schedule = group.schedule;
     this.mix = new Mix(group, stream, world.kinds, () => world.nodes.length);
-    this.mix.declareEpisodes((spec) => world.episodes.declare(name, spec));
+    this.mix.declareEpisodes((spec) => world.episodes.declare(name, spec), world.keyClasses);
     const firstClient = world.nodes.findIndex((node) => node.group.model === undefined);
     this.ownKeys = isOwnKeys(group.keys) ? members.map((id) => ownKey(id - firstClient)) : undefined;
     this.transactions = keyspace && new Transactions(group, keyspace, stream);

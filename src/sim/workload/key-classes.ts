@@ -1,7 +1,8 @@
 /** Determines the classes of keys that a client group uses. */
 import { cached } from '../../kernel/cached.js';
-import { type KeyClass, keysOfClass } from '../../language/keys/classes.js';
-import type { Keys } from '../../language/keys/index.js';
+import { type KeyClass, keysOfClass, shareOfClass } from '../../language/keys/classes.js';
+import { type Keys, keyBands } from '../../language/keys/index.js';
+import { RARE_SHARE } from '../../model/episode.js';
 
 interface Sender {
   readonly keys: Keys | undefined;
@@ -34,3 +35,25 @@ export function emptyKeyClasses(
   );
   return used.length === 0 ? [] : classes.map(({ name }) => name).filter((name) => !used.includes(name));
 }
+
+export interface RareClass {
+  readonly name: string;
+  /** Its share of the requests in the long run. */
+  readonly share: number;
+  /** Its first key. */
+  readonly key: number;
+}
+
+/** Lists the classes that get so few of a group's requests that a run may have none. */
+export const rareClassesOf = cached((group: Sender, classes: readonly KeyClass[]): readonly RareClass[] => {
+  const { keys } = group;
+  const names = keyClassesOf(group, classes);
+  if (names.length < 2 || keys === undefined || keys.kind === 'own' || keys.kind === 'trace') return [];
+  // A popularity that moves reaches all keys alike in the long run.
+  const bands = (keys.kind !== 'shifting' && keyBands(keys)) || [{ end: keys.count, each: 1 / keys.count }];
+  return names.flatMap((name) => {
+    const own = { name, classes };
+    const share = shareOfClass(own, bands);
+    return share > 0 && share <= RARE_SHARE ? { name, share, key: keysOfClass(own, keys.count).at(0) } : [];
+  });
+});

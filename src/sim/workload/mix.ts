@@ -8,6 +8,7 @@
 import { mapped } from '../../kernel/collect.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';
+import type { Classifier, KeyClasses } from '../../language/keys/classes.js';
 import { keyPicker } from '../../language/keys/index.js';
 import { ownKey, unownedKey } from '../../language/keys/own.js';
 import type { Episode } from '../../model/episode.js';
@@ -16,6 +17,7 @@ import type { RequestSpec } from '../../model/message.js';
 import { DELETE, type OperationKinds } from '../../model/operations.js';
 import { ReadAhead } from '../world/read-ahead.js';
 import type { ClientGroup } from './client-group.js';
+import { type RareClass, rareClassesOf } from './key-classes.js';
 
 /** Operations without a value; all others carry a unique one. */
 const WITHOUT_VALUE = [
@@ -56,10 +58,15 @@ export class Mix {
   /** Each rare operation is an episode. */
   private readonly rare: { readonly kind: Kind; readonly episode: Episode }[] = [];
   private forced: Kind | undefined = undefined;
+  /** So is each operation on a key of a rare class. */
+  private readonly rareKeys: { readonly kind: Kind; readonly of: RareClass; readonly episode: Episode }[] =
+    [];
+  private forcedKey: number | undefined = undefined;
+  private classOf: Classifier | undefined = undefined;
 
   /** @param clients returns at least the number of clients in the scenario, whose own keys are never drawn */
   constructor(
-    group: ClientGroup,
+    private readonly group: ClientGroup,
     stream: (purpose: string) => Stream,
     kinds: OperationKinds,
     clients = () => 0,
@@ -89,23 +96,30 @@ export class Mix {
   /** The next operation. `own` is the key of its client, if the group has `keys: own`. */
   next(own?: number): RequestSpec {
     const kind = this.nextKind();
-    const key = own ?? this.nextKey();
+    const key = own ?? this.nextKey(kind);
     return { f: kind.f, key, value: this.valueFor(kind, key) };
   }
 
   nextKind(): Kind {
     const kind = this.only ?? this.kinds[this.draws.take() | 0]!;
-    return this.rare.length === 0 ? kind : this.counted(this.forced ?? kind);
+    return this.rare.length === 0 && this.forced === undefined ? kind : this.counted(this.forced ?? kind);
   }
 
-  declareEpisodes(declare: DeclareEpisode): void {
-    for (const kind of this.kinds) {
-      const force = () => {
-        this.forced = kind;
-        return true;
-      };
-      if (kind.weight > 0 && kind.weight <= RARE_SHARE)
-        this.rare.push({ kind, episode: declare({ name: `operation ${kind.f}`, force }) });
+  declareEpisodes(declare: DeclareEpisode, classes: KeyClasses): void {
+    const forcing = (kind: Kind, key?: number) => () => {
+      this.forced = kind;
+      this.forcedKey = key;
+      return true;
+    };
+    this.classOf = classes.of;
+    for (const kind of this.kinds.filter(({ weight }) => weight > 0)) {
+      const name = `operation ${kind.f}`;
+      if (kind.weight <= RARE_SHARE)
+        this.rare.push({ kind, episode: declare({ name, force: forcing(kind) }) });
+      for (const of of rareClassesOf(this.group, classes.declared)) {
+        const episode = declare({ name: `${name} of the class ${of.name}`, force: forcing(kind, of.key) });
+        this.rareKeys.push({ kind, of, episode });
+      }
     }
   }
 
@@ -128,9 +142,21 @@ export class Mix {
     }
   }
 
-  nextKey(): number {
+  /** The key for an operation of this kind. */
+  nextKey(kind: Kind): number {
     if (this.taken === this.keys.length) this.drawKeys();
-    return this.keys[this.taken++]!;
+    const key = this.keys[this.taken++]!;
+    return this.rareKeys.length === 0 ? key : this.countedKey(kind, this.forcedKey ?? key);
+  }
+
+  private countedKey(taken: Kind, key: number): number {
+    this.forcedKey = undefined;
+    const name = this.classOf!(key);
+    for (const { kind, of, episode } of this.rareKeys) {
+      episode.chanced(kind.weight * of.share);
+      if (kind === taken && of.name === name) episode.occurred();
+    }
+    return key;
   }
 
   private drawKeys(): void {

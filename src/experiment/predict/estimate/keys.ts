@@ -3,7 +3,7 @@ import { che } from '../../../analysis/stats/theory/che.js';
 import { countHolding, put, sumOf } from '../../../kernel/collect.js';
 import { pow } from '../../../kernel/math.js';
 import { createStreams } from '../../../kernel/random.js';
-import { classifier, type KeyClass } from '../../../language/keys/classes.js';
+import { type KeyClass, keysOfClass, shareOfClass } from '../../../language/keys/classes.js';
 import { type Keys, keyBands } from '../../../language/keys/index.js';
 import type { KeyOverlap, Load } from '../../../model/demand.js';
 
@@ -11,8 +11,6 @@ type SpreadOver = Load['keys']['spreadOver'];
 /** Equally popular keys. `share` is the share of the requests for one of them. */
 type Range = { readonly from: number; readonly size: number; readonly share: number };
 
-/** Shares of key classes are counted over this many consecutive keys of each band. */
-const SAMPLE_MAX = 1000;
 const BAND_GROWTH = 1.1;
 /** Keys with a smaller share of the requests are spread evenly, so that at most 100,000 keys are hashed. */
 const HASHED_SHARE_MIN = 1e-5;
@@ -24,19 +22,23 @@ const DRAWS = 50_000;
 /** Keys whose popularity is unknown count as equally popular. `clients` is the number of clients. */
 export function popularityOf(keys: Keys, clients: number, declared: readonly KeyClass[] = []): Load['keys'] {
   const { only, ...all } = keys;
-  const count = keys.kind === 'own' ? clients : only === undefined ? keys.count : sizeOf(only, keys.count);
+  const count =
+    keys.kind === 'own'
+      ? clients
+      : only === undefined
+        ? keys.count
+        : Math.max(1, keysOfClass(only, keys.count).length);
   const stated = keys.kind === 'own' ? undefined : bandsOf({ ...all, count } as Keys);
   const bands = stated ?? [{ end: count, each: 1 / count }];
   const ranges = bands.map(({ end, each }, i) => {
     const from = bands[i - 1]?.end ?? 0;
     return { from, keys: end - from, size: end - from, share: each };
   });
-  const classes: Record<string, number> = only === undefined ? {} : { [only.name]: 1 };
-  const classOf = classifier(declared);
-  if (only === undefined && declared.length > 0)
-    for (const { from, size, share } of ranges)
-      for (const [name, number] of counted(classOf, declared, from, from + size))
-        classes[name] = (classes[name] ?? 0) + number * share;
+  const classes = only
+    ? { [only.name]: 1 }
+    : Object.fromEntries(
+        declared.map(({ name }) => [name, shareOfClass({ name, classes: declared }, bands)]),
+      );
   const known = new Map<number, number>();
   const requested = ranges.filter(({ share }) => share > 0);
   const hitRatio: Load['keys']['hitRatio'] = (entries, removed) => {
@@ -159,27 +161,3 @@ export const entriesFor = ({ count, hitRatio }: Load['keys'], wanted: number): n
 
 /** The share of the requests that the most popular key receives. */
 export const hottestOf = ({ bands }: Load['keys']): number => Math.max(...bands.map(({ each }) => each));
-
-const sizeOf = ({ name, classes }: NonNullable<Keys['only']>, count: number): number =>
-  Math.max(1, Math.round(counted(classifier(classes), classes, 0, count).get(name) ?? 0));
-
-/** The number of keys of each class in a range. The `top` classes are counted exactly, and the rest from a sample. */
-function counted(
-  classOf: ReturnType<typeof classifier>,
-  classes: readonly KeyClass[],
-  from: number,
-  to: number,
-) {
-  const counts = new Map<string, number>();
-  const add = (name: string, keys: number) => counts.set(name, (counts.get(name) ?? 0) + keys);
-  let top = 0;
-  for (const each of classes)
-    if (each.kind === 'top') {
-      add(each.name, Math.max(0, Math.min(to, top + each.count) - Math.max(from, top)));
-      top += each.count;
-    }
-  const start = Math.max(from, top);
-  const sample = Math.min(SAMPLE_MAX, to - start);
-  for (let key = start; key < start + sample; key++) add(classOf(key)!, (to - start) / sample);
-  return counts;
-}

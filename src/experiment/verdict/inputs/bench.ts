@@ -47,6 +47,9 @@ export interface Comparison {
 /** The strain at which half of the distance to the bound is left. */
 export const halfway = (strain: number): number => (1 + strain) / 2;
 
+/** The least number of a verdict's first runs that a comparison repeats. */
+export const fewOf = (runs: readonly unknown[]): number => Math.ceil(runs.length / FLOOR.seeds);
+
 export function createBench(question: Question, { shown, reasons: own }: Nominal, decide: Decider): Bench {
   const { scenario } = shown;
   const strainsOf = (trial: Trial) => trial.evaluator.expectations().map(strainOf);
@@ -94,7 +97,7 @@ const isFarMiss = (reason: Reason): boolean =>
 /** The first runs of a trial: a tenth of them, or as many as it takes to measure every bound. */
 function* sampleOf(shown: Trial, { models }: Question): Procedure<Trial> {
   const seeds = shown.evaluator.runs.map(({ seed }) => seed);
-  for (let count = Math.ceil(seeds.length / FLOOR.seeds); count < seeds.length; count *= 2) {
+  for (let count = fewOf(seeds); count < seeds.length; count *= 2) {
     const trial = yield* trialOf(shown.scenario, models, seeds.slice(0, count));
     if (!trial.evaluator.expectations().map(strainOf).some(Number.isNaN)) return trial;
   }

@@ -2,18 +2,19 @@
 
 import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { MILLISECOND } from '../../../kernel/time.js';
-import { isFact, occupies, type UnstatedFact } from '../../../scenario/defaults/facts.js';
+import { isFact, longestJobAt, occupies, type UnstatedFact } from '../../../scenario/defaults/facts.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { type FactUse, greaterUse } from '../../run/fact-use.js';
 import type { RunSummary } from '../../run/summary.js';
 import { usedBy } from '../bounds/strain.js';
 import { INPUTS } from '../constants.js';
+import { fewOf } from './bench.js';
 
 type Run = Pick<RunSummary, 'facts'>;
 
 export interface NearFact {
   readonly fact: UnstatedFact;
-  /** Whether other times, such as those of a nightly job, use it far more than the runs that show the verdict. */
+  /** Whether the few runs of a comparison may lack its use, such as that by a nightly job or a rare operation. */
   readonly isUsedElsewhere: boolean;
 }
 
@@ -48,11 +49,14 @@ export function nearFacts(
   const uses = unstated.filter(isFact).map((fact, i) => {
     const useIn = (runs: readonly Run[]) =>
       runs.reduce((most, { facts }) => greaterUse(most, facts?.[i] ?? most), { load: 0, delay: 0 });
-    return { fact, own: useIn(shown), all: useIn([...shown, ...others]) };
+    const all = useIn([...shown, ...others]);
+    // A single long job hardly adds to the load of a window, but all other work may wait for it.
+    const canBlock = all.load > 0 && longestJobAt(fact, scenario) > slack;
+    const isUsedElsewhere = canBlock || all.load > 2 * useIn(shown.slice(0, fewOf(shown))).load;
+    return { fact, all, canBlock, isUsedElsewhere };
   });
-  const near = uses.filter(({ all }) => hasTrials || !isFar(all));
+  const near = uses.filter(({ all, canBlock }) => hasTrials || canBlock || !isFar(all));
   return uses
     .filter((each) => near.includes(each) || near.some(({ fact }) => occupies(fact, each.fact)))
-    .sort((a, b) => b.all.load - a.all.load || 0)
-    .map(({ fact, own, all }) => ({ fact, isUsedElsewhere: all.load > 2 * own.load }));
+    .sort((a, b) => b.all.load - a.all.load || 0);
 }

@@ -53,5 +53,5 @@ function rounded({ unit }: FactWatch, value: number): number {
   // A bandwidth is written in bits.
   const scale = unit === 'bandwidth' ? 8 : 1;
   const round = Number((scale * value).toPrecision(2)) / scale;
-  return unit === 'count' ? Math.round(round) : round;
+  return unit === 'count' || unit === 'speed' ? Math.round(round) : round;
 }

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { factsAdvice } from '../../../../reports/fact-text.js';
 import { runOne } from '../../../../src/experiment/run-one.js';
+import { nearFacts } from '../../../../src/experiment/verdict/inputs/near.js';
 import { parseScenario } from '../../../../src/host/builtin.js';
 import { decidedBy } from '../../../support/decided.js';
 import { models } from '../../../support/small-scenario.js';
@@ -74,6 +75,30 @@ describe('cores', () => {
       'max(users) < 100ms',
     );
     expect(verdictOf(bursts, { duration: '60s' }).asked).toEqual([CORES]);
+  });
+
+  const exporting = (time: string, share: number) =>
+    file(
+      `api: { model: service, params: { operations: { view: [ compute 3ms ], export: [ compute ${time} ] } } }`,
+      `arrivals: poisson(100/s), operations: { view: ${100 - share}%, export: ${share}% }`,
+      'max(users.view) < 100ms',
+    );
+
+  test('a rare long job counts, although it hardly adds to the load of a window', () => {
+    expect(verdictOf(exporting('120ms', 0.001)).facts).toMatchObject([{ setting: CORES, passesWith: '2' }]);
+    expect(verdictOf(exporting('10ms', 0.001)).verdict).toBe('pass');
+  });
+
+  test('a use counts that only a later seed has', () => {
+    const { scenario } = parseScenario(exporting('10ms', 0.001), { file: 'facts.yaml', models });
+    const isElsewhere = (...loads: number[]) =>
+      nearFacts(
+        scenario,
+        [],
+        loads.map((load) => ({ facts: [{ load, delay: 0 }] })),
+        [],
+      )[0].isUsedElsewhere;
+    expect([isElsewhere(0.2, 0.2, 1), isElsewhere(0.2, 0.2, 0.3)]).toEqual([true, false]);
   });
 
   test('a bound on the utilisation of a group covers them', () => {
@@ -306,4 +331,62 @@ test('the values of several questions pass together', () => {
   expect(verdictOf(textOf(...values.map((value) => `cores: ${value},`))).verdict).toBe('pass');
   // Control: three cores suffice for either group, but not for both.
   expect(verdictOf(textOf('cores: 3,', 'cores: 3,')).verdict).not.toBe('pass');
+});
+
+describe('a storage engine', () => {
+  const ENGINE = 'nodes.api.params.engine';
+  const STATED = { 'disk.iops': '3000', 'disk.bandwidth': '125MB/s', 'disk.latency': '500us', cache: '1GiB' };
+  /** States all facts but one. */
+  const without = (key: string) =>
+    Object.fromEntries(
+      Object.entries(STATED).flatMap(([own, value]) => (own === key ? [] : [[`${ENGINE}.${own}`, value]])),
+    );
+  const store = (engine: string, rate: number, bound: string) =>
+    file(
+      `api: { model: database, params: { cores: 8, service: 100us, engine: { kind: b-tree, ${engine} } } }`,
+      `arrivals: poisson(${rate}/s), operations: { read: 100% }`,
+      `mean(users) < ${bound}`,
+    ).replace('20s', '6s');
+
+  test.each([
+    ['disk.iops', store('stored: 500GB', 600, '50ms')],
+    ['disk.bandwidth', store('stored: 500GB, recordSize: 1MB', 200, '50ms')],
+    ['disk.latency', store('stored: 500GB', 100, '3.5ms')],
+    ['cache', store('stored: 500MB', 100, '2.5ms')],
+  ])('asks for %s, and the value of the question passes', (key, text) => {
+    const { verdict, facts, asked } = verdictOf(text, without(key));
+    expect([verdict, asked]).toEqual(['inconclusive', [`${ENGINE}.${key}`]]);
+    expect(verdictOf(text, { ...without(key), [asked[0]]: facts[0].passesWith }).verdict).toBe('pass');
+  });
+
+  test('a hardly used disk costs no run', () => {
+    const idle = store('stored: 500GB', 10, '500ms');
+    const unstated = verdictOf(idle, without('disk.iops'));
+    expect([unstated.verdict, unstated.runs]).toEqual(['pass', verdictOf(idle, without('')).runs]);
+  });
+});
+
+describe('the capacity of a cache server', () => {
+  const CAPACITY = 'nodes.api.params.capacity';
+  const cache = (keys: string, bound: string) =>
+    file(
+      'api: { model: redis, params: { upstream: db, service: 20us } }, db: { model: service, params: { cores: 4, operations: [ wait 5ms ] } }',
+      `arrivals: poisson(100/s), operations: { read: 100% }, keys: uniform(${keys})`,
+      bound,
+    );
+
+  test('does not decide a failure unless it is stated', () => {
+    const text = cache('50k', 'hit-ratio(api) > 80%');
+    expect(verdictOf(text).asked).toEqual([CAPACITY]);
+    expect(verdictOf(text, { [CAPACITY]: '10000' }).verdict).toBe('fail');
+  });
+
+  test('costs no run if nothing is evicted', () => {
+    const text = cache('1000', 'p50(users) < 1us');
+    const unstated = verdictOf(text);
+    expect([unstated.verdict, unstated.runs]).toEqual([
+      'fail',
+      verdictOf(text, { [CAPACITY]: '10000' }).runs,
+    ]);
+  });
 });

@@ -53,6 +53,25 @@ nodes:
 clients:
   users: { target: api, arrivals: constant(200/s), balance: round-robin, eject: "share(15%, every=2s, base=10s, max=20%)" }`;
 
+/** Three checks in a row fail every 40 min. */
+const checkedBy = (front: string) => `
+nodes:
+  front: { ${front}, check: request, checkInterval: 200ms, rise: 10 } }
+  api: { model: service, params: { cores: 1, operations: { get: [ compute 1ms ], health: [ fail 5% ] } } }
+  far: { model: service, params: { cores: 1, operations: { get: [ wait 300ms ], health: [ compute 1ms ] } } }
+clients:
+  users: { target: front, arrivals: poisson(200/s), operations: { get: 100% } }`;
+
+const CHECKS = checkedBy('model: traffic/load-balancer, params: { upstream: api');
+const DNS = checkedBy('model: regions/dns, params: { upstream: [ api, far ], ttl: 1s');
+
+const KEY_CLASS = `
+keyClasses: { whale: 0.0001%, normal: rest }
+nodes:
+  api: { model: service, params: { cores: 1, operations: { get: [ compute 1ms ], list: [ by class: { whale: [ compute 3s ] } ] } } }
+clients:
+  users: { target: api, arrivals: poisson(200/s), operations: { get: 90%, list: 10% }, keys: uniform(10M) }`;
+
 const WINDOWED = 'p90(users) < 200ms in every 5s';
 const MISSES: readonly [name: string, text: string, bound: string][] = [
   ['open breaker to ads', BREAKER, WINDOWED],
@@ -61,6 +80,9 @@ const MISSES: readonly [name: string, text: string, bound: string][] = [
   ['operation export', OPERATION, WINDOWED],
   ['ejection of a node of api', BALANCER, WINDOWED],
   ['ejection of a node of api', EJECTION, WINDOWED],
+  ['removal of a node of api by health checks', CHECKS, WINDOWED],
+  ['removal of a node of api by health checks', DNS, WINDOWED],
+  ['operation list of the class whale', KEY_CLASS, WINDOWED],
 ];
 
 describe.each(MISSES)('the %s', (name, text, bound) => {
@@ -84,6 +106,43 @@ describe.each(MISSES)('the %s', (name, text, bound) => {
     });
     expect(auto).toEqual({ ...general, affected: 1 });
   });
+});
+
+test.each([
+  ['health checks that must fail ten times', CHECKS, { 'nodes.front.params.fall': '10' }],
+  ['a rare key class with a core to spare', KEY_CLASS, { 'nodes.api.params.cores': '2' }],
+])('%s pass', (_, text, settings) => {
+  expect(verdictOf(text, WINDOWED, settings).verdict).toBe('pass');
+});
+
+test('a rare key class has the rate of its keys, and compiles if no step depends on it', () => {
+  const [episode] = verdictOf(KEY_CLASS, WINDOWED).followUp.episodes!;
+  expect(episode!.every_s / 50_000).toBeCloseTo(1, 1);
+  const scenario = scenarioOf(KEY_CLASS, {
+    'nodes.api.params.operations.list': '[ compute 1ms ]',
+    faults: '[ { at: 3s, force: users, episode: operation list of the class whale } ]',
+  });
+  const [auto, general] = (['auto', 'general'] as const).map(
+    (engine) => runOne(scenario, models, '1', { engine }).summary,
+  );
+  expect([auto!.engine.name, auto!.digest, auto!.implied]).toEqual([
+    'compiled',
+    general!.digest,
+    general!.implied,
+  ]);
+  expect(auto!.implied!.map(({ seen }) => seen)).toEqual([0, 1]);
+});
+
+test('an episode of a job lasts as long as clients see it, however long the job takes to come', () => {
+  const text = `
+nodes:
+  api:
+    model: service
+    params: { cores: 1, schedule: { sync: 10min }, operations: { get: [ compute 2ms ], sync: [ by chance: { 1%: [ compute 5s ] } ] } }
+clients:
+  users: { target: api, arrivals: poisson(10/s), operations: { get: 100% } }`;
+  const { followUp } = verdictOf(text, 'max(users) < 1s', { duration: '20min' });
+  expect(followUp.episodes![0]!.lasts_s).toBeCloseTo(5, 0);
 });
 
 describe('a bound on the whole run', () => {

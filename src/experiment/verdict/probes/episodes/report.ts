@@ -3,7 +3,8 @@
 import { createHistogram, maxOf, mergeHistogram } from '../../../../analysis/metrics/histogram.js';
 import { windowsOf } from '../../../../analysis/metrics/metrics.js';
 import type { TestedEpisode } from '../../../../analysis/results/follow-up.js';
-import { MILLISECOND, SECOND } from '../../../../kernel/time.js';
+import { type Duration, MILLISECOND, SECOND } from '../../../../kernel/time.js';
+import { EPISODES } from '../../constants.js';
 import { goodputOf } from '../../statistics/goodput.js';
 import type { Trial } from '../../trials.js';
 import type { Rated } from './rates.js';
@@ -23,15 +24,41 @@ export function reportOf(
   const { recoveredAt = duration, faults } = forced.evaluator.runs[0]!;
   // The replicas of an entry count one occurrence each.
   const nodes = plan!.forced!.action.kind === 'force' ? Math.max(1, faults.at(-1)!.affected) : 1;
+  const windows = windowsAround(forced, at);
+  const length =
+    lasts ||
+    (lengthIn(windows, forced.evaluator.merged.step) ?? Math.max(0, Math.min(duration, recoveredAt) - at));
   return {
     group,
     name,
     ...(streak && streak.times > 1 && { times: streak.times }),
     every_s: nodes / rate.value / SECOND,
-    lasts_s: isLasting ? null : (lasts || Math.max(0, Math.min(duration, recoveredAt) - at)) / SECOND,
+    lasts_s: isLasting ? null : length / SECOND,
     ...(isDeciding && { isDeciding }),
-    windows: windowsAround(forced, at),
+    windows,
   };
+}
+
+/**
+ * How long clients see the episode, or `undefined` if they do not. It may begin long after it was forced, as with the next
+ * run of a job, and may be far shorter than a window. It then lasts as long as it holds up or fails their operations.
+ */
+function lengthIn(windows: TestedEpisode['windows'], step: Duration): Duration | undefined {
+  const losses = windows.map(({ failed, slowest_ms }) =>
+    Math.max(failed * step, (slowest_ms ?? 0) * MILLISECOND),
+  );
+  const usual = losses.filter((_, i) => windows[i]!.time_s * SECOND + step <= 0);
+  const isCalm = (loss: number) => loss <= EPISODES.standsOut * Math.max(...usual);
+  const worst = Math.max(...losses);
+  if (usual.length === 0 || isCalm(worst)) return undefined;
+  const peak = losses.indexOf(worst);
+  const from = losses.findLastIndex((loss, i) => i < peak && isCalm(loss)) + 1;
+  const to = [...losses, 0].findIndex((loss, i) => i > peak && isCalm(loss));
+  // Only a part of the first and of the last window is disturbed.
+  return Math.max(
+    worst,
+    (to - from - 2) * step + Math.min(step, losses[from]!) + Math.min(step, losses[to - 1]!),
+  );
 }
 
 function windowsAround({ evaluator: { merged } }: Trial, at: number): TestedEpisode['windows'] {
