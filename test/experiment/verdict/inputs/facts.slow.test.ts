@@ -349,7 +349,7 @@ describe('a storage engine', () => {
     ).replace('20s', '6s');
 
   test.each([
-    ['disk.iops', store('stored: 500GB', 600, '50ms')],
+    ['disk.iops', store('stored: 500GB', 100, '3.5ms')],
     ['disk.bandwidth', store('stored: 500GB, recordSize: 1MB', 200, '50ms')],
     ['disk.latency', store('stored: 500GB', 100, '3.5ms')],
     ['cache', store('stored: 500MB', 100, '2.5ms')],
@@ -360,7 +360,7 @@ describe('a storage engine', () => {
   });
 
   test('a hardly used disk costs no run', () => {
-    const idle = store('stored: 500GB', 10, '500ms');
+    const idle = store('stored: 500GB', 3, '500ms');
     const unstated = verdictOf(idle, without('disk.iops'));
     expect([unstated.verdict, unstated.runs]).toEqual(['pass', verdictOf(idle, without('')).runs]);
   });
