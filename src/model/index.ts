@@ -71,7 +71,7 @@ export {
   subscribes,
   worksAlone,
 } from './extensions.js';
-export { asFact, CORES_FACT, type Fact, type InnerFact } from './facts.js';
+export { asFact, CORES_FACT, type Fact } from './facts.js';
 export type { ServeOptions, Ticket, WorkOptions } from './job.js';
 export type {
   BulkMessage,

@@ -1,6 +1,6 @@
 /** The parameter `engine` of a store, and the metrics of an engine. */
 
-import type { BurstAllowance, InnerFact } from '../../../src/model/index.js';
+import type { BurstAllowance } from '../../../src/model/index.js';
 import {
   change,
   count,
@@ -58,7 +58,7 @@ const FACTS = {
       noun: 'cache size',
     },
   },
-} as const satisfies Record<string, InnerFact>;
+} as const;
 
 const engine = structured(
   'The storage engine of each node and its disk, such as `{ kind: b-tree, stored: 100GB, cache: 8GB, disk: { iops: 3000 } }`. ' +

@@ -1,8 +1,6 @@
 /** The facts that a file leaves out, and on which a verdict would rest. */
 import { list, mark, oneOf, record, type TypeOf, text, texts } from './definition.js';
-
-/** A count is a number of servers or places, and a speed is the operations per second of one server. */
-export const FACT_UNITS = ['count', 'speed', 'bandwidth', 'memory', 'duration', 'size'] as const;
+import { FACT_UNITS } from './fact-units.js';
 
 const question = record('An unstated fact whose ordinary values give different verdicts.', {
   setting: text('The path at which the file can state it, as for --set.'),

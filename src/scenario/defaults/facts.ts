@@ -1,6 +1,6 @@
 /** The facts that a file leaves out, and the same scenario with other values of them. */
 
-import { FACT_UNITS } from '../../analysis/results/facts.js';
+import { FACT_UNITS } from '../../analysis/results/fact-units.js';
 import { isCost } from '../../analysis/results/reason-kinds.js';
 import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { type Distribution, dividedBy, mean, printDistribution } from '../../language/distributions/index.js';
