@@ -109,12 +109,12 @@ function withInnerValue(group: NodeGroup, [{ path, watch }, value]: FactValue): 
 }
 
 /** The value of a key within a structured parameter, as a file states it. */
-export const innerText = (unit: FactWatch['unit'], value: number): string | number =>
-  unit === 'count' || unit === 'speed'
-    ? value
-    : unit === 'duration'
-      ? notation(unit, value)
-      : `${notation('size', value)}${unit === 'bandwidth' ? '/s' : ''}`;
+export function innerText(unit: FactWatch['unit'], value: number): string | number {
+  if (unit === 'count' || unit === 'speed') return value;
+  if (unit === 'duration') return notation(unit, value);
+  if (unit === 'bandwidth') return `${value / 1e6}MB/s`;
+  return value % MIB === 0 ? notation('size', value) : `${value / 1e6}MB`;
+}
 
 function withSize(clients: ClientGroup, [{ group, path, watch }, value]: FactValue): ClientGroup {
   if (group !== clients.name || watch.transfer === undefined) return clients;
