@@ -1,16 +1,12 @@
 /** The facts that a file leaves out, and on which a verdict would rest. */
 import { list, mark, oneOf, record, type TypeOf, text, texts } from './definition.js';
+import { FACT_UNITS } from './fact-units.js';
 
 const question = record('An unstated fact whose ordinary values give different verdicts.', {
   setting: text('The path at which the file can state it, as for --set.'),
   group: text('The node group or client group.'),
   noun: text('What the fact is called.'),
-  unit: oneOf('More of a count or a bandwidth is favourable, and less of a duration or a size.', [
-    'count',
-    'bandwidth',
-    'duration',
-    'size',
-  ]),
+  unit: oneOf('Less of a duration or a size is favourable, and more of the others.', FACT_UNITS),
   assumed: text('The value with which the metrics were measured, in the notation of scenario files.'),
   low: text('The lowest ordinary value.'),
   high: text('The highest ordinary value.'),
