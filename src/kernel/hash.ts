@@ -12,7 +12,7 @@ export function mix(a: number, b: number): number {
 }
 
 /** Applies the finaliser of MurmurHash3 (A. Appleby), with an extra first step so that 0 does not map to 0. */
-function scramble(bits: number): number {
+export function scramble(bits: number): number {
   let h = (bits + 0x9e3779b9) | 0;
   h = Math.imul(h ^ (h >>> 16), 0x85ebca6b);
   h = Math.imul(h ^ (h >>> 13), 0xc2b2ae35);

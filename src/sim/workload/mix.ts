@@ -29,6 +29,12 @@ export interface Kind {
   readonly value: 'none' | 'new' | 'tombstone' | 'seen and new';
 }
 
+export function valueKindOf(f: string, kinds: OperationKinds): Kind['value'] {
+  if (f === 'cas') return 'seen and new';
+  if (WITHOUT_VALUE.includes(kinds.kindOf(f))) return 'none';
+  return f === DELETE ? 'tombstone' : 'new';
+}
+
 export class Mix {
   /** Whether the mix includes `cas` operations, which need the values reported to {@link saw}. */
   readonly compares: boolean;
@@ -57,14 +63,7 @@ export class Mix {
       index,
       f,
       weight,
-      value:
-        f === 'cas'
-          ? 'seen and new'
-          : WITHOUT_VALUE.includes(kinds.kindOf(f))
-            ? 'none'
-            : f === DELETE
-              ? 'tombstone'
-              : 'new',
+      value: valueKindOf(f, kinds),
     }));
     this.only = this.kinds.length === 1 ? this.kinds[0] : undefined;
     this.compares = this.kinds.some(({ f }) => f === 'cas');

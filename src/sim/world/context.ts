@@ -4,6 +4,7 @@
  * Each call becomes a message, an event or a record in the world. One object per node, created once.
  */
 
+import { deepCopy } from '../../kernel/deep-copy.js';
 import { reportVersion } from '../../analysis/history/version-order.js';
 import { IN_CHARGE } from '../../analysis/results/roles.js';
 import { drawFrom, hashOf } from '../../kernel/hash.js';
@@ -499,7 +500,7 @@ export class ContextDisk implements Disk<Message> {
   }
 
   read(name: string): unknown {
-    return this.disk().read(name);
+    return this.copied(this.disk().read(name));
   }
 
   append(name: string, record: unknown): void {
@@ -535,7 +536,11 @@ export class ContextDisk implements Disk<Message> {
   }
 
   private kept(value: unknown): unknown {
-    return this.world.freeze === true ? deepFreeze(value) : value;
+    return this.world.freeze === true ? deepFreeze(this.copied(value)) : this.copied(value);
+  }
+
+  private copied(value: unknown): unknown {
+    return this.world.nodes[this.id]!.group.copiesRecords ? deepCopy(value) : value;
   }
 }
 

@@ -37,6 +37,7 @@ export interface GroupOptions {
   readonly prepared?: Group['prepared'];
   readonly preparedLater?: unknown;
   readonly isWarm?: boolean;
+  readonly copiesRecords?: boolean;
   readonly leader?: Group['leader'];
   /** Measures in addition to those of the model. */
   readonly measures?: MeasuresSpec | undefined;
@@ -76,6 +77,7 @@ export function createGroup(
     prepared: options.prepared,
     preparedLater: options.preparedLater,
     isWarm: options.isWarm ?? false,
+    copiesRecords: options.copiesRecords ?? false,
     leader: options.leader,
     onRead: undefined,
     peerMessages: 0,

@@ -54,6 +54,8 @@ export interface Group {
   readonly preparedLater: unknown;
   /** Whether its model has the parameter `start`, with the value `warm`. */
   readonly isWarm: boolean;
+  /** Whether the disk keeps copies. Built-in models never change what they have written, so they need none. */
+  readonly copiesRecords: boolean;
   /** The node, zone or region that leads first, if the file states it. */
   readonly leader: string | undefined;
   /** Records a read that a node has served, if the explanation of a stale read may need it. */

@@ -59,20 +59,9 @@ export function* recorded(scenario: Scenario, models: Models, options: CaseOptio
   const traced = trace!.messages.filter(({ from, to }) => from !== to);
   const latency = shortestLatency(traced);
   const duration = Math.max(scenario.duration, roundedUp(record.endedAt, 2));
-  const { regions } = scenario;
-  const unsized = withoutSizes(scenario);
-  const plain: Scenario = {
-    ...unsized,
-    duration,
-    network: {
-      ...defaultsOf(LINK),
-      latency: { kind: 'constant', value: latency },
-      links: [],
-      ...(regions && { zoneLatency: 0 }),
-    },
-    ...(regions && { regions: withoutDistances(regions) }),
-    clients: unsized.clients.map((group) => withSchedule(group, record, routes, duration)),
-  };
+  const even = withPlainNetwork(scenario, latency);
+  const clients = even.clients.map((group) => withSchedule(group, record, routes, duration));
+  const plain: Scenario = { ...even, duration, clients };
   const mayOvertake = scenario.network.order === 'any' && scenario.network.latency.kind !== 'constant';
   const isOrdered = !mayOvertake && isInOrder(traced);
   const isLossy = traced.some(({ fate }) => fate === 'loss' || fate === 'partition' || fate === 'corrupt');
@@ -94,6 +83,21 @@ export function* recorded(scenario: Scenario, models: Models, options: CaseOptio
     if (others.length < faults.length) yield steered(faults, unblocked);
     yield steered(others, traced);
   }
+}
+
+/** The scenario in which every message takes this time. */
+export function withPlainNetwork(scenario: Scenario, latency: Duration): Scenario {
+  const { regions } = scenario;
+  return {
+    ...withoutSizes(scenario),
+    network: {
+      ...defaultsOf(LINK),
+      latency: { kind: 'constant', value: latency },
+      links: [],
+      ...(regions && { zoneLatency: 0 }),
+    },
+    ...(regions && { regions: withoutDistances(regions) }),
+  };
 }
 
 /** Removes the distances between regions, because the recorded delay of each message already includes them. */

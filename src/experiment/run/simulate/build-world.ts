@@ -111,6 +111,7 @@ export function buildWorld(
         ((id) => preparation.initial!(group.name, id - numbers.get(group.name)![0]!, options.seed)),
       preparedLater: preparation?.later?.(group.name),
       isWarm: group.params.start === 'warm',
+      copiesRecords: group.model.startsWith('.') && group.env === undefined,
       leader: group.leader,
       bounded,
       measures: {

@@ -1,0 +1,198 @@
+/**
+ * The exhaustive search of a hunt: every order of events in the smallest cases of a system, for as long as a budget lasts.
+ *
+ * The budget is counted work, so the result depends neither on the machine nor on the number of threads.
+ */
+
+import type { ExhaustiveResult } from '../../../analysis/results/exhaustive.js';
+import { contradictionsIn } from '../../../scenario/never.js';
+import type { Hunting, Scenario } from '../../../scenario/scenario.js';
+import type { Models } from '../../run/simulate.js';
+import { type CaseOutcome, runCase } from '../case.js';
+import { boundsUpTo, frontierOf, maximal } from './growth.js';
+import { Histories } from './histories.js';
+import { CLOCK_READ, type Clocks } from './machine.js';
+import { Search, type Subject } from './search.js';
+import { shortened } from './shorten.js';
+import type { Bounds, State, Tables } from './space.js';
+import { habitatsIn, type System, systemOf } from './system.js';
+import { PACES, scenarioOf } from './timetable.js';
+import { Transitions } from './transitions.js';
+import { Unsearchable } from './unsearchable.js';
+
+export interface ExhaustiveOptions {
+  /** The budget, in steps of the search. */
+  readonly work: number;
+  /** False for a plain search, against which tests check the reductions. */
+  readonly reduces?: boolean;
+}
+
+export interface Searched {
+  readonly result: ExhaustiveResult;
+  /** A case that fails in the simulator. */
+  readonly failure?: { readonly scenario: Scenario; readonly outcome: CaseOutcome };
+}
+
+/** The work of a default hunt's search, and of one that the file or the command asks for. */
+export const EXHAUSTIVE_WORK = { beside: 8_000_000, alone: 200_000_000 };
+
+/** These keep the memory below 1 GB. */
+const STATES_MAX = 12_000_000;
+const TRANSITIONS_MAX = 600_000;
+/** The work of one turn of a search. */
+const TURN = 20_000;
+/** The violations that are tried in the simulator before the search gives up, and the seeds for each. */
+const UNCONFIRMED_MAX = 5;
+const SEEDS = 30;
+
+/** The cases of the search have seeds with this prefix. */
+export const SEED_PREFIX = 'exhaustive-';
+
+const UNLIMITED: Bounds = { operations: Infinity, crashes: Infinity, timeouts: Infinity, duplicates: Infinity, overtakes: Infinity };
+
+const orNull = (bound: number): number | null => (bound < Infinity ? bound : null);
+
+class Unconfirmed extends Unsearchable {}
+
+/** Yields the share of the budget that is spent, and ends early if it is resumed with true. */
+export function* searchExhaustively(
+  scenario: Scenario,
+  models: Models,
+  hunting: Hunting,
+  options: ExhaustiveOptions,
+): Generator<number, Searched, boolean | undefined> {
+  let system: System | undefined;
+  for (let clocks: Clocks = 'unread'; ; )
+    try {
+      system ??= systemOf(scenario, models, hunting);
+      return yield* new Campaign(system, clocks, hunting.exhaustive, options).run();
+    } catch (error) {
+      if (error === CLOCK_READ) clocks = 'timers';
+      // The monotonic clock may serve as an id.
+      else if (error instanceof Unconfirmed && clocks === 'timers') clocks = 'counting';
+      else if (error instanceof Unsearchable) return { result: { searches: [], obstacle: error.message } };
+      else throw error;
+    }
+}
+
+/** The searches for one subject. */
+interface Series {
+  readonly subject: Subject;
+  readonly finished: (Bounds & { readonly states: number })[];
+  /** What needs no further search. */
+  readonly covered: Bounds[];
+  running: { readonly search: Search; spent: number }[];
+}
+
+class Campaign {
+  private readonly tables: Tables;
+  private readonly all: readonly Bounds[];
+  private readonly series: readonly Series[];
+  private readonly revived: Set<string> | undefined;
+  private unconfirmed = 0;
+
+  constructor(
+    system: System,
+    private readonly clocks: Clocks,
+    private readonly stated: Bounds | undefined,
+    private readonly options: ExhaustiveOptions,
+  ) {
+    const transitions = new Transitions(habitatsIn(system.world, clocks, true));
+    this.tables = { system, transitions, histories: new Histories(system, transitions) };
+    this.all = boundsUpTo(system.boundsMax, stated);
+    this.revived = options.reduces === false ? undefined : new Set();
+    const subjects = [system.expectations.length > 0 && 'histories', system.monitored.length > 0 && 'invariants'] as const;
+    this.series = subjects.flatMap((subject) => (subject ? { subject, finished: [], covered: [], running: [] } : []));
+    for (const each of this.series) this.extend(each);
+  }
+
+  *run(): Generator<number, Searched, boolean | undefined> {
+    for (let spent = 0; spent < this.options.work && this.fitsMemory(); ) {
+      const turns = this.series.flatMap((series) => series.running.map((own) => ({ series, own })));
+      if (turns.length === 0) break;
+      const { series, own } = turns.reduce((a, b) => (b.own.spent < a.own.spent ? b : a));
+      const before = this.workOf(own.search);
+      const failure = this.takeTurn(own.search, before + TURN);
+      if (failure) return { result: this.result(), failure };
+      own.spent += this.workOf(own.search) - before;
+      spent += this.workOf(own.search) - before;
+      if (own.search.isDone) this.finish(series, own.search);
+      if (yield spent / this.options.work) break;
+    }
+    if (this.unconfirmed > 0) this.giveUp();
+    return { result: this.result() };
+  }
+
+  private workOf({ steps }: Search): number {
+    return steps + this.tables.transitions.work + this.tables.histories.work;
+  }
+
+  private fitsMemory(): boolean {
+    const states = this.series.flatMap(({ running }) => running).reduce((sum, { search }) => sum + search.states, 0);
+    return states < STATES_MAX && this.tables.transitions.size < TRANSITIONS_MAX;
+  }
+
+  private takeTurn(search: Search, until: number): Searched['failure'] {
+    while (!search.isDone && this.workOf(search) < until) {
+      const violating = search.advance();
+      const failure = violating && this.confirmed(violating, search);
+      if (failure) return failure;
+      if (violating && ++this.unconfirmed === UNCONFIRMED_MAX) this.giveUp();
+    }
+    return undefined;
+  }
+
+  private giveUp(): never {
+    throw new Unconfirmed('the model seems to depend on elapsed time or on chance: an order of events violates it that no run could repeat');
+  }
+
+  private confirmed(violating: State, { options: { subject, bounds } }: Search): Searched['failure'] {
+    const path = shortened(violating, this.tables, subject, bounds);
+    for (const pace of PACES)
+      for (let i = 1; i <= SEEDS; i++) {
+        const scenario = scenarioOf(this.tables, path, pace, `${SEED_PREFIX}${i}`);
+        if (scenario === undefined || contradictionsIn(scenario) > 0) continue;
+        const expect = [...this.tables.system.expectations, ...scenario.expect.filter(({ kind }) => kind === 'invariant')];
+        const outcome = runCase({ ...scenario, expect }, this.tables.system.models);
+        if (outcome.failures.length > 0) return { scenario: { ...scenario, expect }, outcome };
+      }
+    return undefined;
+  }
+
+  private finish(series: Series, search: Search): void {
+    const { covered, states, hasSuccess } = search;
+    // Until an operation can succeed, as before an election, only more timeouts are of use.
+    const isIdle = covered.operations > 0 && !hasSuccess;
+    if (!isIdle) series.finished.push({ ...covered, states });
+    const isWaiting = isIdle && covered.timeouts < Infinity;
+    series.covered.push(isWaiting ? { ...UNLIMITED, timeouts: covered.timeouts } : covered);
+    this.extend(series);
+  }
+
+  private extend(series: Series): void {
+    series.running = frontierOf(this.all, series.covered).map(
+      (bounds) =>
+        series.running.find(({ search }) => search.options.bounds === bounds) ?? {
+          search: new Search(this.tables, { subject: series.subject, bounds, revived: this.revived }),
+          spent: 0,
+        },
+    );
+  }
+
+  private result(): ExhaustiveResult {
+    if (process.env.DBG) console.log(this.revived, this.tables.transitions.size, this.tables.transitions.work, this.tables.histories.work);
+    if (process.env.P) for (const { search } of this.series[0]!.running) { let b: any[] = []; for (const s of (search as any).open) { const p = []; for (let x = s; x.parent; x = x.parent) p.unshift(x); if (p.length > b.length) b = p; } console.log(b.length, b.slice(0, 60).map(({ transition: { event: e, sent } }) => e.node + ' ' + e.source + ' ' + JSON.stringify(e.message)?.slice(0, 130) + ' -> ' + sent.map((x: any) => x.message.kind + x.node)).join('\n')); }
+    const { system, transitions } = this.tables;
+    const shown = <T extends Bounds>(each: T) => ({ ...each, timeouts: orNull(each.timeouts), overtakes: orNull(each.overtakes) });
+    const fixed = [this.clocks !== 'unread' && 'clocks', transitions.hasDrawn && 'random numbers'] as const;
+    return {
+      searches: this.series.map(({ subject, finished, running }) => ({
+        expectations: subject === 'histories' ? system.expectations.map(({ text }) => text) : system.monitored.map(({ name }) => `invariant(${name})`),
+        finished: maximal(finished).map(shown),
+        unfinished: running.map(({ search }) => ({ ...shown(search.options.bounds), states: search.states })),
+      })),
+      fixed: fixed.filter((each) => each !== false),
+      ...(this.stated && { isStated: true }),
+    };
+  }
+}

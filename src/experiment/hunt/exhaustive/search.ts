@@ -1,0 +1,161 @@
+/** A depth-first search of all states within one set of bounds. It can be suspended, so that several share a budget. */
+
+import { scramble } from '../../../kernel/hash.js';
+import { violatesInvariant } from './invariants.js';
+import { Seen } from './seen.js';
+import { type Bounds, isIgnored, pathTo, placeOnLink, Space, type State, type Tables, UNREDUCED } from './space.js';
+import type { Event, Local, Transition } from './transitions.js';
+
+/** The expectations on histories, or the invariants of the monitors. Each has searches of its own. */
+export type Subject = 'histories' | 'invariants';
+
+export interface SearchOptions {
+  readonly subject: Subject;
+  readonly bounds: Bounds;
+  /**
+   * The kinds of message that a node has ignored, but would heed later. All searches of a system add to it. Without it, nothing
+   * is reduced.
+   */
+  readonly revived: Set<string> | undefined;
+}
+
+export class Search {
+  /** The steps that it has taken, in all its passes. */
+  steps = 0;
+  hasSuccess = false;
+  private readonly space: Space;
+  private seen = new Seen();
+  private open: State[] = [];
+  /** The steps between combinations of the nodes' states that the monitors have seen. */
+  private readonly monitored = new Seen();
+  /** The transitions of this pass, and those that have shown a dropped message to be ignored. */
+  private taken = new Set<Transition>();
+  private dropped = new Set<Transition>();
+
+  constructor(
+    private readonly tables: Tables,
+    readonly options: SearchOptions,
+  ) {
+    const { subject, bounds, revived } = options;
+    const drops = (ignoring: Transition) => {
+      if (revived!.has(ignoring.event.message!.kind)) return false;
+      note(ignoring, this.dropped);
+      return true;
+    };
+    this.space = new Space(tables, bounds, revived ? { mergesSilentSteps: subject === 'histories', drops } : UNREDUCED);
+    this.begin();
+  }
+
+  get states(): number {
+    return this.seen.size;
+  }
+
+  get isDone(): boolean {
+    return this.open.length === 0;
+  }
+
+  /** If a bound has made no difference, the search covers any number. */
+  get covered(): Bounds {
+    const { hasMoreTimeouts, hasMoreOvertakes } = this.space;
+    return {
+      ...this.options.bounds,
+      ...(!hasMoreTimeouts && { timeouts: Infinity }),
+      ...(!hasMoreOvertakes && { overtakes: Infinity }),
+    };
+  }
+
+  /** Expands one state, and returns a successor with a violation if there is one. */
+  advance(): State | undefined {
+    const state = this.open.pop()!;
+    let violating: State | undefined;
+    for (const next of this.space.successors(state)) {
+      this.steps++;
+      if (this.violates(next)) violating ??= next;
+      else if (this.isWorthwhile(next) && this.isNew(next)) this.open.push(next);
+    }
+    if (this.isDone && violating === undefined && this.hasRevived()) this.begin();
+    return violating;
+  }
+
+  private begin(): void {
+    const first = this.space.first();
+    this.seen = new Seen();
+    this.taken = new Set();
+    this.dropped = new Set();
+    this.isNew(first);
+    this.open = [first];
+  }
+
+  private violates(state: State): boolean {
+    const { history, transition, locals } = state;
+    const { from, to, event, hasThrown } = transition!;
+    this.hasSuccess ||= history.hasSuccess;
+    if (hasThrown) return true;
+    if (this.options.subject === 'histories')
+      return transition!.replies.length > 0 && this.tables.histories.isViolated(history);
+    let { low, high } = from!.visible;
+    if (low === to.visible.low && high === to.visible.high && event.source !== 'crash') return false;
+    low = scramble(low + Number(event.source === 'crash'));
+    for (const { visible } of locals) {
+      low = (low + visible.low) | 0;
+      high = (high + visible.high) | 0;
+    }
+    return this.monitored.add(low, high) && violatesInvariant(this.tables, pathTo(state));
+  }
+
+  /** Nothing is lost if an ignored message stays on its way, and nothing can be added to a history that has ended. */
+  private isWorthwhile({ transition, history }: State): boolean {
+    const { subject, bounds, revived } = this.options;
+    const { isLossy, isOrdered } = this.tables.system;
+    if (revived === undefined) return true;
+    note(transition!, this.taken);
+    if (isIgnored(transition!) && transition!.event.source !== 'client' && (isLossy || !isOrdered)) return false;
+    return subject === 'invariants' || !history.isComplete || history.operations.length < bounds.operations;
+  }
+
+  /** The hash of a state is a sum, so the order of messages counts only where it is weighted. */
+  private isNew({ locals, inboxes, history, focus, crashes, timeouts, duplicates, overtakes }: State): boolean {
+    const { keepsOrder } = this.space;
+    const counts = scramble(focus + 1 + (crashes << 4) + (timeouts << 11) + (duplicates << 18) + (overtakes << 25));
+    let low = (history.low + counts) | 0;
+    let { high } = history;
+    for (let node = 0; node < locals.length; node++) {
+      const inbox = inboxes[node]!;
+      low = (low + locals[node]!.low) | 0;
+      high = (high + locals[node]!.high) | 0;
+      for (let i = 0; i < inbox.length; i++) {
+        const weight = keepsOrder ? 2 * placeOnLink(inbox, i) + 1 : 1;
+        low = (low + Math.imul(inbox[i]!.low, weight)) | 0;
+        high = (high + Math.imul(inbox[i]!.high, weight)) | 0;
+      }
+    }
+    return this.seen.add(low, high);
+  }
+
+  /** Whether a dropped message would have mattered in a later state of its receiver. The pass must then be repeated. */
+  private hasRevived(): boolean {
+    const { transitions } = this.tables;
+    const later = Map.groupBy(this.taken, ({ from }) => from);
+    let isRevived = false;
+    for (const [message, ignoring] of Map.groupBy(this.dropped, ({ event }) => event)) {
+      const reached = new Set<Local>(ignoring.map(({ to }) => to));
+      for (const local of reached) {
+        this.steps++;
+        if (!isIgnored(transitions.of(local, message))) {
+          this.options.revived!.add(message.message!.kind);
+          isRevived = true;
+          break;
+        }
+        for (const { to } of later.get(local) ?? []) reached.add(to);
+      }
+    }
+    return isRevived;
+  }
+}
+
+/** Adds a transition to a set, mostly without a look-up. */
+function note(transition: Transition, set: Set<Transition>): void {
+  if (transition.usedBy === set) return;
+  transition.usedBy = set;
+  set.add(transition);
+}

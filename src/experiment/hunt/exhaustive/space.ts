@@ -1,0 +1,202 @@
+/**
+ * The states of a whole system and the steps between them. A message that is never delivered is a lost one.
+ *
+ * Two reductions lose no violation:
+ * - After a step that sends nothing, only the same node goes on, because no other node can tell when it happened. Monitors can,
+ *   so this is for histories alone. Source: Lipton, "Reduction", CACM 18(12), 1975.
+ * - A message that its receiver would ignore is dropped at once. `search.ts` confirms that it would be ignored for good.
+ */
+
+import type { NodeId } from '../../../model/message.js';
+import type { History, Histories } from './histories.js';
+import type { System } from './system.js';
+import type { Event, Local, Transition, Transitions } from './transitions.js';
+
+export interface Bounds {
+  readonly operations: number;
+  readonly crashes: number;
+  readonly timeouts: number;
+  readonly duplicates: number;
+  /** The events that come before an earlier message on their link, or before a sync, a job or a message that their node awaits from itself. */
+  readonly overtakes: number;
+}
+
+export interface Step {
+  readonly transition: Transition;
+  /** Whether the message stays on its way, so that it can arrive again. */
+  readonly isCopy: boolean;
+}
+
+export interface State extends Omit<Bounds, 'operations'> {
+  readonly locals: readonly Local[];
+  /** The messages on their way to each node, the oldest first. */
+  readonly inboxes: readonly (readonly Event[])[];
+  readonly history: History;
+  /** The only node that may take the next step, or -1. */
+  readonly focus: NodeId;
+  readonly parent: State | undefined;
+  readonly transition: Transition | undefined;
+}
+
+export interface Tables {
+  readonly system: System;
+  readonly transitions: Transitions;
+  readonly histories: Histories;
+}
+
+export interface Reductions {
+  readonly mergesSilentSteps: boolean;
+  /** Whether a message, which the transition shows to be ignored, may be dropped. */
+  readonly drops: ((ignoring: Transition) => boolean) | undefined;
+}
+
+export const UNREDUCED: Reductions = { mergesSilentSteps: false, drops: undefined };
+
+export const isIgnored = ({ from, to, sent, replies, hasThrown }: Transition): boolean =>
+  from === to && sent.length === 0 && replies.length === 0 && !hasThrown;
+
+export class Space {
+  /** Whether the bound on timeouts has kept any timer from firing. */
+  hasMoreTimeouts = false;
+  hasMoreOvertakes = false;
+  /** Whether the order of the messages on a link is a part of the state. */
+  readonly keepsOrder: boolean;
+
+  constructor(
+    private readonly tables: Tables,
+    private readonly bounds: Bounds,
+    private readonly reductions: Reductions,
+  ) {
+    this.keepsOrder = tables.system.isOrdered || bounds.overtakes < Infinity;
+  }
+
+  first(): State {
+    const { transitions, histories } = this.tables;
+    const sent = transitions.starts.flatMap((each) => each.sent);
+    return {
+      locals: transitions.starts.map(({ to }) => to),
+      inboxes: transitions.starts.map((_, node) => sent.filter((each) => each.node === node)),
+      history: histories.empty,
+      focus: -1,
+      parent: undefined,
+      transition: undefined,
+      crashes: 0,
+      timeouts: 0,
+      duplicates: 0,
+      overtakes: 0,
+    };
+  }
+
+  successors(state: State): State[] {
+    const { history, focus, locals, inboxes } = state;
+    const all: State[] = [];
+    const busy = this.isPrompt(state) && locals.find(({ next }) => next !== undefined);
+    if (busy) {
+      this.hasMoreOvertakes = true;
+      this.hasMoreTimeouts ||= busy.own.keys().some(({ source }) => source === 'timer');
+      for (const event of busy.own.keys())
+        if (event === busy.next || (event.source === 'crash' && this.allows(state, event))) all.push(this.after(state, event, inboxes[busy.node]!));
+      return all;
+    }
+    for (let node = 0; node < locals.length; node++) {
+      if (focus >= 0 && node !== focus) continue;
+      for (const event of locals[node]!.own.keys())
+        if (this.allows(state, event)) all.push(this.after(state, event, inboxes[node]!));
+      this.deliveries(state, node, all);
+    }
+    if (history.operations.length < this.bounds.operations)
+      for (const event of this.tables.histories.requestsAfter(history))
+        if (focus < 0 || event.node === focus) all.push(this.after(state, event, inboxes[event.node]!));
+    return all;
+  }
+
+  /** Whether no further event may overtake one that a node awaits. */
+  private isPrompt({ overtakes }: State): boolean {
+    return overtakes === this.bounds.overtakes;
+  }
+
+  private allows({ locals, crashes, timeouts }: State, { source, node }: Event): boolean {
+    if (source === 'timer' && timeouts === this.bounds.timeouts) {
+      this.hasMoreTimeouts = true;
+      return false;
+    }
+    if (source !== 'crash') return true;
+    const { members, downMax } = this.tables.system.limits[node]!;
+    return crashes < this.bounds.crashes && members.filter((each) => each !== node && locals[each]!.isRecovering).length < downMax;
+  }
+
+  /** A message arrives after those before it on its link, or they are lost, or it overtakes them. */
+  private deliveries(state: State, node: NodeId, all: State[]): void {
+    const { isOrdered, isLossy } = this.tables.system;
+    const inbox = state.inboxes[node]!;
+    const deliver = (from: readonly Event[], index: number, overtakes: boolean) => {
+      all.push(this.after(state, from[index]!, from.toSpliced(index, 1), overtakes));
+      if (state.duplicates < this.bounds.duplicates) all.push(this.after(state, from[index]!, from, overtakes, 1));
+    };
+    for (let i = 0; i < inbox.length; i++) {
+      const earlier = this.keepsOrder ? placeOnLink(inbox, i) : 0;
+      if (earlier === 0) {
+        deliver(inbox, i, false);
+        continue;
+      }
+      if (isLossy || !isOrdered) deliver(inbox.filter(({ from }, j) => j >= i || from !== inbox[i]!.from), i - earlier, false);
+      if (isOrdered) continue;
+      if (this.isPrompt(state)) this.hasMoreOvertakes = true;
+      else deliver(inbox, i, true);
+    }
+  }
+
+  /** @param inbox what is then on its way to the event's node */
+  private after(state: State, event: Event, inbox: readonly Event[], overtakes = false, copies = 0): State {
+    const { transitions, histories, system } = this.tables;
+    const { node, source } = event;
+    const local = state.locals[node]!;
+    const transition = transitions.of(local, event);
+    const { to, sent, replies } = transition;
+    const isOvertaking = overtakes || (local.next !== undefined && event !== local.next && source !== 'crash');
+    const locals = state.locals.with(node, to);
+    const inboxes = state.inboxes.with(node, to === local ? inbox : inbox.filter((each) => this.matters(to, each)));
+    // Whether a node may crash depends on the others that are recovering.
+    let isSilent = replies.length === 0 && (system.limits[node]!.downMax === Infinity || !(to.isRecovering || local.isRecovering || source === 'crash'));
+    // A step that the node had to take belongs to the one before it.
+    if (this.isPrompt(state) && local.next !== undefined) isSilent &&= state.focus === node;
+    for (const message of sent) {
+      if (!this.matters(locals[message.node]!, message)) continue;
+      inboxes[message.node] = [...inboxes[message.node]!, message];
+      isSilent = false;
+    }
+    return {
+      locals,
+      inboxes,
+      history: histories.after(state.history, transition),
+      focus: isSilent && this.reductions.mergesSilentSteps ? node : -1,
+      parent: state,
+      transition,
+      crashes: state.crashes + Number(source === 'crash'),
+      timeouts: state.timeouts + Number(source === 'timer'),
+      duplicates: state.duplicates + copies,
+      overtakes: state.overtakes + Number(isOvertaking && this.bounds.overtakes < Infinity),
+    };
+  }
+
+  private matters(local: Local, message: Event): boolean {
+    const { drops } = this.reductions;
+    if (drops === undefined) return true;
+    const transition = this.tables.transitions.of(local, message);
+    return !(isIgnored(transition) && drops(transition));
+  }
+}
+
+/** The number of earlier messages from the same sender. */
+export function placeOnLink(inbox: readonly Event[], index: number): number {
+  let place = 0;
+  for (let i = 0; i < index; i++) if (inbox[i]!.from === inbox[index]!.from) place++;
+  return place;
+}
+
+export function pathTo(last: State): Step[] {
+  const path: Step[] = [];
+  for (let state = last; state.parent !== undefined; state = state.parent)
+    path.push({ transition: state.transition!, isCopy: state.duplicates > state.parent.duplicates });
+  return path.reverse();
+}

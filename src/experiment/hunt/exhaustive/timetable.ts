@@ -1,0 +1,218 @@
+/**
+ * Gives each step of a path a time, and writes the path as an ordinary scenario: a schedule, and faults for the messages, syncs
+ * and crashes.
+ *
+ * No fault can move a timer or a job, so they take the times that the seed gives them. The path may then be impossible.
+ */
+
+import { roundedUp } from '../../../kernel/samples.js';
+import { type Duration, type Instant, MICROSECOND, MILLISECOND } from '../../../kernel/time.js';
+import type { Message, NodeId, Request } from '../../../model/message.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { POLICY_DEFAULTS } from '../../../sim/calls/defaults.js';
+import type { Fault } from '../../../sim/faults/index.js';
+import type { ScheduledOperation } from '../../../sim/workload/client-group.js';
+import { scheduled } from '../../../sim/workload/schedule.js';
+import type { World } from '../../../sim/world/world.js';
+import { simulate } from '../../run/simulate.js';
+import { faultBetween, nodeNamed, numberOf, withMessageFaults } from '../explicit/faults.js';
+import { channelOf } from '../explicit/match.js';
+import { withPlainNetwork } from '../explicit/record.js';
+import { LOST, type Sent } from '../explicit/steered-case.js';
+import { groupIndexOf } from './histories.js';
+import { type Awaited, type Clocks, Machine } from './machine.js';
+import type { Step, Tables } from './space.js';
+import { habitatsIn, type System, worldOf } from './system.js';
+import { type Event, inputOf, type Transition } from './transitions.js';
+
+export interface Pace {
+  readonly latency: Duration;
+  /** The time between two steps that must not coincide. */
+  readonly gap: Duration;
+  /** Whether all steps keep their order. Otherwise only those of each node do, which needs fewer faults. */
+  readonly isTotal: boolean;
+}
+
+/** The second is so quick that a whole path fits before most timers and jobs end. */
+export const PACES: readonly Pace[] = [
+  { latency: MILLISECOND, gap: 10 * MICROSECOND, isTotal: false },
+  { latency: MICROSECOND, gap: MICROSECOND / 10, isTotal: true },
+];
+
+export function scenarioOf(tables: Tables, path: readonly Step[], pace: Pace, seed: string): Scenario | undefined {
+  const { system, transitions } = tables;
+  const timetable = new Timetable(system, pace, seed, transitions.habitats[0]!.clocks);
+  const starts = transitions.starts.map((transition) => ({ transition, isCopy: false }));
+  return [...starts, ...path].every((step) => timetable.add(step)) ? timetable.scenario() : undefined;
+}
+
+type Posted = { -readonly [K in keyof Sent]: Sent[K] } & { readonly receiver: NodeId };
+
+class Timetable {
+  private readonly world: World;
+  private readonly machines: readonly Machine[];
+  /** For each node, the times of its steps. */
+  private readonly times: Instant[][];
+  private last: Instant = 0;
+  private repliedAt: Instant = 0;
+  private readonly messages: Posted[] = [];
+  private readonly onTheirWay = new Map<Event, Posted[]>();
+  /** When each awaited event arose, and its message if it goes to the node itself. */
+  private readonly arisen = new Map<Awaited, { readonly at: Instant; readonly posted: Posted | undefined }>();
+  /** For each node, the end of its last sync. */
+  private readonly syncedAt: Instant[];
+  private readonly faults: Fault[] = [];
+  private readonly schedules: ScheduledOperation[][];
+
+  constructor(
+    private readonly system: System,
+    private readonly pace: Pace,
+    private readonly seed: string,
+    clocks: Clocks,
+  ) {
+    this.world = worldOf(system.scenario, system.models, seed);
+    this.machines = habitatsIn(this.world, clocks, false).map((habitat) => new Machine(habitat));
+    this.times = this.machines.map(() => []);
+    this.syncedAt = this.machines.map(() => 0);
+    this.schedules = system.clients.map(() => []);
+  }
+
+  /** Returns false if the step cannot come next. */
+  add({ transition, isCopy }: Step): boolean {
+    const { from, event, hasThrown } = transition;
+    const machine = this.machines[event.node]!;
+    const posted = isCopy ? this.onTheirWay.get(event)?.[0] : this.onTheirWay.get(event)?.shift();
+    const input = inputOf(from, event, posted?.message);
+    const awaited = input.kind === 'awaited' ? machine.awaited[input.index] : undefined;
+    if (event.source === 'network' ? !posted : input.kind === 'awaited' && awaited?.message.kind !== event.message!.kind) return false;
+    const at = awaited ? this.whenAwaited(awaited, event.node) : posted ? this.arrival(posted, event.node) : this.whenCaused(transition);
+    if (at === undefined) return false;
+    this.times[event.node]!.push(at);
+    this.last = Math.max(this.last, at);
+    if (hasThrown) return true;
+    const { ctx } = machine.habitat.node;
+    const { sent, replies } = machine.step(input, () => ctx.random());
+    if (replies.length > 0) this.repliedAt = Math.max(this.repliedAt, at + this.pace.latency);
+    for (const [i, { to, message }] of sent.entries()) {
+      const own = this.post(event.node, to, message, at);
+      if (transition.sent[i]?.node === to) this.onTheirWay.getOrInsert(transition.sent[i], []).push(own);
+    }
+    for (const each of machine.awaited)
+      if (!this.arisen.has(each))
+        this.arisen.set(each, { at, posted: each.source === 'message' ? this.post(event.node, event.node, each.message, at) : undefined });
+    return true;
+  }
+
+  private post(from: NodeId, to: NodeId, message: Message, at: Instant): Posted {
+    const [sender, receiver] = [from, to].map((id) => this.world.nodes[id]!.name) as [string, string];
+    const channel = channelOf(sender, receiver, message);
+    this.messages.push({ from: sender, to: receiver, receiver: to, message, channel, at, until: LOST, copyUntil: undefined });
+    return this.messages.at(-1)!;
+  }
+
+  /** The time of the step that the next one of a node must follow. */
+  private previous(node: NodeId): Instant {
+    return this.pace.isTotal ? this.last : this.times[node]!.at(-1)!;
+  }
+
+  private arrival(posted: Posted, node: NodeId): Instant {
+    const { latency, gap } = this.pace;
+    const natural = posted.at + latency;
+    const at = natural > this.previous(node) ? natural : this.previous(node) + gap;
+    if (posted.until !== LOST) posted.copyUntil = at - latency;
+    else posted.until = at === natural ? undefined : at - latency;
+    return at;
+  }
+
+  private whenAwaited(awaited: Awaited, node: NodeId): Instant | undefined {
+    const { at: since, posted } = this.arisen.get(awaited)!;
+    const previous = this.previous(node);
+    if (awaited.source === 'sync') return this.syncEnd(since, node);
+    if (posted === undefined) return since + awaited.delay! >= previous ? since + awaited.delay! : undefined;
+    const at = previous === since ? since : Math.max(previous, since + this.pace.latency) + this.pace.gap;
+    posted.until = at === since ? undefined : at - this.pace.latency;
+    return at;
+  }
+
+  private syncEnd(since: Instant, node: NodeId, notBefore: Instant = this.previous(node)): Instant {
+    const { name, disk } = this.world.nodes[node]!;
+    const begins = Math.max(since, this.syncedAt[node]!);
+    const usual = disk.settings.sync.kind === 'constant' && !this.pace.isTotal ? disk.settings.sync.value : undefined;
+    const isUsual = usual !== undefined && begins + usual > notBefore;
+    const value = isUsual ? usual : Math.max(begins, notBefore) + this.pace.gap - begins;
+    const slow = { kind: 'disk', nodes: nodeNamed(name), sync: { kind: 'constant', value }, full: false, corrupt: 0 } as const;
+    if (!isUsual) this.faults.push(faultBetween(since, since + 1, slow));
+    this.syncedAt[node] = begins + value;
+    return begins + value;
+  }
+
+  /** The time of a start, a crash or a client's request. */
+  private whenCaused({ from, event }: Transition): Instant {
+    if (from === undefined) return 0;
+    const { latency, gap } = this.pace;
+    const { node, message } = event;
+    const { name } = this.world.nodes[node]!;
+    if (event.source === 'client') {
+      const { f, key = null, value = null } = message as Request;
+      const at = Math.max(this.previous(node) - latency, this.repliedAt) + gap;
+      const operation = { at, client: (message as Request).session, f, key, value, to: [numberOf(name)] };
+      this.schedules[groupIndexOf(message as Request)]!.push(operation);
+      return at + latency;
+    }
+    const at = this.previous(node) + gap;
+    const { downMax } = this.system.limits[node]!;
+    const { kept } = from.own.get(event) as { readonly kept: number };
+    this.postpone(node, at + gap);
+    this.syncedAt[node] = 0;
+    const disk = kept === 0 ? 'lose' : 'tear';
+    this.faults.push(faultBetween(at, at + gap, { kind: 'crash', nodes: nodeNamed(name), disk, ...(downMax < Infinity && { downMax }) }));
+    return at + gap;
+  }
+
+  /** Keeps the syncs of a node from ending before this time. */
+  private postpone(node: NodeId, until: Instant): void {
+    for (const each of this.machines[node]!.awaited)
+      if (each.source === 'sync') this.syncEnd(this.arisen.get(each)!.at, node, until);
+  }
+
+  scenario(): Scenario {
+    const { scenario, isLossy } = this.system;
+    const { latency } = this.pace;
+    const duration = roundedUp(this.last + 2 * latency, 1);
+    for (const node of this.machines.keys()) this.postpone(node, this.previous(node));
+    const clients = scenario.clients.map((group, i) => {
+      const sessions = [...new Set(this.schedules[i]!.map(({ client }) => client))];
+      const schedule = this.schedules[i]!.map((each) => ({ ...each, client: sessions.indexOf(each.client) + 1 }));
+      const count = Math.max(1, sessions.length);
+      const plain = { ...group, ...POLICY_DEFAULTS, timeout: 2 * duration, count, from: 0, until: duration };
+      return schedule.length === 0 ? { ...plain, maxOperations: 0 } : scheduled({ ...plain, maxOperations: Infinity }, schedule);
+    });
+    const base = { ...withPlainNetwork(scenario, latency), seed: this.seed, duration, clients, faults: this.faults };
+    const withFates = (messages: readonly Posted[]) => {
+      // A message is harmless if it arrives after the last step of its receiver.
+      const fates = messages.map((each) =>
+        each.until !== LOST
+          ? each
+          : { ...each, until: each.at + (each.from === each.to ? 0 : latency) > this.previous(each.receiver) ? undefined : isLossy && each.from !== each.to ? LOST : duration },
+      );
+      return withMessageFaults({ scenario: base, messages: fates, isOrdered: false, isLossy, pins: undefined });
+    };
+    this.addUnplanned(withFates(this.messages));
+    return withFates(this.messages.toSorted((a, b) => a.at - b.at));
+  }
+
+  /** Finds the messages that timers and jobs outside the path send. */
+  private addUnplanned(planned: Scenario): void {
+    const steer = ({ network, kernel }: World) => {
+      const blocks = (from: NodeId, to: NodeId, message?: Message) => {
+        const isStray = message && this.times[to] && this.times[from]?.includes(kernel.now) === false;
+        if (!isStray || kernel.now + this.pace.latency > this.previous(to)) return false;
+        const isReleased = this.messages.some(({ until, copyUntil }) => until === kernel.now || copyUntil === kernel.now);
+        if (!isReleased) this.post(from, to, message, kernel.now);
+        return !isReleased;
+      };
+      network.rules.push({ action: 'drop', blocks, affected: 0, held: [] });
+    };
+    simulate(planned, this.system.models, { seed: this.seed, engine: 'general', hasOneWindow: true, steer });
+  }
+}
