@@ -60,5 +60,17 @@ function showSections(parent: HTMLElement, sections: readonly Section[], isOpen:
     details.open = parent.querySelector<HTMLDetailsElement>(`#${details.id}`)?.open ?? isOpen;
     return details;
   });
+  const before = parent.querySelector('.viewer');
+  const scrolled = before?.querySelector('.steps')?.scrollTop ?? 0;
   refill(parent, elements);
+  const after = parent.querySelector('.viewer');
+  if (before && after?.isEqualNode(before)) resume(after, before, scrolled);
+}
+
+/** Further runs repeat the counterexample, so its reader stays at the chosen step, with the same filters. */
+function resume(viewer: Element, former: Element, scrolled: number): void {
+  const inputs = viewer.querySelectorAll('input');
+  for (const [i, { checked }] of [...former.querySelectorAll('input')].entries())
+    inputs[i]!.checked = checked;
+  viewer.querySelector('.steps')!.scrollTop = scrolled;
 }
