@@ -131,6 +131,8 @@ export function huntReasonText(reason: HuntReason): string {
       return `interrupted after ${formatCount(reason.done)}${reason.requested === null ? '' : ` of ${formatCount(reason.requested)}`} seeds`;
     case 'unchecked':
       return `inconclusive: ${reason.why} (${seedList(reason.seeds)})`;
+    case 'unfinished search':
+      return 'the exhaustive search was asked for, and could not be finished';
     case 'no seeds':
       return 'no seed was run';
     case 'nothing to check':

@@ -7,6 +7,7 @@ import { findings, huntCharts } from '../charts/index.js';
 import { capital, listed } from '../charts/text.js';
 import { huntReasonText } from '../reason-text.js';
 import { adviceRemarks, causeRemarks } from './advice.js';
+import { searchRemarks } from './hunt-search.js';
 import {
   conditionsOriginText,
   howOften,
@@ -58,6 +59,7 @@ export function huntOverview(result: HuntResult): Overview {
       ...causeRemarks(result).map((each) => ({ ...each, label: 'Weak point' })),
       ...others.map((text) => remark('Reason', text)),
       ...(first === undefined ? loadRemarks(result) : []),
+      ...(first === undefined ? searchRemarks(result.exhaustive) : []),
       ...(verdict === 'pass' ? untestedRemarks(result) : []),
       ...(past === undefined || regressions.some((each) => each.verdict !== 'pass')
         ? []
@@ -78,7 +80,10 @@ export function huntOverview(result: HuntResult): Overview {
       ...advice,
       ...furtherRemarks(result),
     ],
-    basis: `${seedsText(result)} starting at ${seeds.first}, digest ${digest}`,
+    basis:
+      seeds.requested === 0
+        ? 'an exhaustive search'
+        : `${seedsText(result)} starting at ${seeds.first}, digest ${digest}`,
     rerun,
     files,
   };
@@ -98,6 +103,7 @@ function coverageRemarks(result: HuntResult): Remark[] {
 }
 
 function totalText(result: HuntResult): string {
+  if (result.seeds.requested === 0) return `The exhaustive search found no failure${scopeText(result)}.`;
   if (result.verdict === 'pass')
     return `The hunt found no failure in ${seedsText(result)} with ${formatCount(result.operations, 'operation')}${scopeText(result)}.`;
   const [first] = result.inconclusive;
@@ -137,7 +143,7 @@ function explained({ explanation, minimal }: FailureGroup): Remark[] {
 
 /** Lists the failures, followed by the expectations that did not fail. */
 function checksOf({ failures, expectations, seeds, inconclusive }: HuntResult): Check[] {
-  const verdict = inconclusive.length === seeds.done ? 'inconclusive' : 'pass';
+  const verdict = seeds.requested !== 0 && inconclusive.length === seeds.done ? 'inconclusive' : 'pass';
   const held = expectations.filter(({ expectation }) =>
     failures.every((each) => !isFailureOf(each, expectation)),
   );
@@ -154,7 +160,11 @@ function checksOf({ failures, expectations, seeds, inconclusive }: HuntResult): 
       ({ expectation: text, checked }): Check =>
         checked === 0
           ? { verdict: 'inconclusive', text, observed: 'nothing was checked' }
-          : { verdict, text, observed: `no violation in ${formatCount(checked, 'check')}` },
+          : {
+              verdict,
+              text,
+              observed: `no violation in ${formatCount(checked, seeds.requested === 0 ? 'state' : 'check')}`,
+            },
     ),
   ];
 }

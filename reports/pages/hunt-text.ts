@@ -2,6 +2,7 @@
 
 import { conditionName, formatCount, formatDuration, formatRatio } from '../../src/analysis/format.js';
 import type { CaseSize, FailureGroup, HuntResult, Minimal } from '../../src/analysis/results/hunt.js';
+import { isOfSearch } from '../../src/analysis/results/search-seed.js';
 import { DISK_EVENTS } from '../../src/analysis/run-record.js';
 import { sumOf } from '../../src/kernel/collect.js';
 import { listed } from '../charts/text.js';
@@ -62,6 +63,7 @@ function shareOf({ seeds, shard }: Pick<HuntResult, 'seeds' | 'shard'>): number 
 /** Describes how often a failure occurred, for example `12 of 1,000 runs, first with seed 17`. */
 export function howOften({ seeds }: FailureGroup, { done }: HuntResult['seeds']): string {
   const [first = ''] = seeds;
+  if (isOfSearch(first)) return 'a case that the exhaustive search found';
   const of = `${formatCount(seeds.length)} of ${formatCount(done, 'run')}`;
   return seeds.length === 1 ? `${of}, with seed ${first}` : `${of}, first with seed ${first}`;
 }

@@ -25,6 +25,7 @@ import {
   texts,
   verdict,
 } from './definition.js';
+import { exhaustive } from './exhaustive.js';
 import { huntReasons, reasons, recurrence } from './reason.js';
 import { sqlErrors } from './sql-errors.js';
 import { notRepeated, uncontrolled } from './uncontrolled.js';
@@ -207,6 +208,7 @@ export const huntResult = record('Output of foretell hunt and foretell merge.', 
       ).exactOptional(),
     }),
   ),
+  exhaustive: exhaustive.exactOptional(),
   failures: list('The distinct kinds of failure, ordered by the first seed that found each.', failure),
   regressions: list(
     'Saved failures from earlier hunts, which were rerun before the new seeds.',

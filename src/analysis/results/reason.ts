@@ -191,6 +191,11 @@ export const huntReason = z
       requested: numberOrNull('Number of seeds of the whole hunt; null if limited by time.'),
     }),
     worded('unchecked', 'Runs could not be checked.', unfinished),
+    worded(
+      'unfinished search',
+      'The exhaustive search that the file or the command asks for was not finished.',
+      {},
+    ),
     worded('no seeds', 'No seed was run.', {}),
     worded('nothing to check', 'An expectation had nothing to check in any run.', {
       expectation: text('The expectation as written in the scenario.'),

@@ -56,6 +56,8 @@ export interface Cases {
   readonly probeResults?: ProbeResults;
   /** The file itself, needed if values are drawn from ranges. */
   readonly readable?: Readable;
+  /** The case that the exhaustive search has found. It has a seed of its own. */
+  readonly searched?: Scenario;
 }
 
 declare module '../run/job.js' {
@@ -116,7 +118,8 @@ const SCHEDULED_FAULTS_MIN = 3;
 
 /** The scenario of a seed. Each part has its own random stream, so that they do not affect each other. */
 export function generateScenario(cases: Cases, models: Models, seed: string): Scenario {
-  const { variants, probeResults, readable } = cases;
+  const { variants, probeResults, readable, searched } = cases;
+  if (seed === searched?.seed) return searched;
   const streams = createStreams(seed);
   const choose = (purpose: string): Choose => chooseBy(streams.named(`hunt/${purpose}`));
   const drawn = readable && generateVariant(choose, cases.hunting.vary, readable, models);

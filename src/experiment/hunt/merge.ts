@@ -45,6 +45,7 @@ function whole(parts: readonly Part[]): HuntResult {
     shard: null,
     ...counted,
     ...(parts.some(({ interrupted }) => interrupted) && { interrupted: true }),
+    ...(head.exhaustive && { exhaustive: head.exhaustive }),
     ...(head.ignored && { ignored: head.ignored }),
     ...(head.fileOperations && { fileOperations: head.fileOperations }),
     seeds: { ...head.seeds, done: parts.reduce((sum, { seeds }) => sum + seeds.done, 0) },

@@ -6,6 +6,7 @@
 
 import { formatCount } from '../../analysis/format.js';
 import type { CaseSize, Minimal } from '../../analysis/results/hunt.js';
+import { isOfSearch } from '../../analysis/results/search-seed.js';
 import { cached } from '../../kernel/cached.js';
 import { sumOf } from '../../kernel/collect.js';
 import { combineDigests } from '../../kernel/digest.js';
@@ -159,7 +160,7 @@ export function minimalText(
   const head = [
     `${signature} fails. Found by`,
     `  ${foundBy}`,
-    `with seed ${minimal.seed}; shrunk from ${sizeText(before)} to ${sizeText(after)}.`,
+    `${isOfSearch(minimal.seed) ? 'in its exhaustive search' : `with seed ${minimal.seed}`}; shrunk from ${sizeText(before)} to ${sizeText(after)}.`,
     ...designTexts(minimal).flatMap(wrapped),
     '',
     ...wrapped(minimal.explanation),

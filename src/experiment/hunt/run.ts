@@ -2,8 +2,10 @@
 
 import { formatCount } from '../../analysis/format.js';
 import type { HuntResult } from '../../analysis/results/hunt.js';
+import { isOfSearch } from '../../analysis/results/search-seed.js';
 import { quoted, withShortArguments } from '../../kernel/text.js';
 import { UsageError } from '../../kernel/thrown.js';
+import { withHuntDefaults } from '../../scenario/defaults/apply.js';
 import type { Hunting, Scenario } from '../../scenario/scenario.js';
 import type { Override } from '../../scenario/settings.js';
 import type { LoadedScenario, Models, ScenarioFile } from '../../scenario/source.js';
@@ -13,6 +15,7 @@ import { flagsText, settingText, shardOf } from '../run/seeds.js';
 import { hasPrograms } from '../run/simulate/programs.js';
 import { runCase } from './case.js';
 import { defaultSeedsOf } from './default-seeds.js';
+import { EXHAUSTIVE_WORK, searchExhaustively } from './exhaustive/exhaustive.js';
 import { readableOf } from './generate/values.js';
 import { type Cases, createCases, generateScenario, hasSmallerCases } from './generate.js';
 import { distinctTimes } from './own-times.js';
@@ -30,6 +33,8 @@ export interface HuntRequest extends Partial<Pick<Hunting, 'faults' | 'progress'
   readonly asIs?: boolean;
   /** Every condition that a model declares must be reached. */
   readonly require?: boolean;
+  /** Run no seeds, and give the whole budget to the exhaustive search. */
+  readonly exhaustive?: boolean;
   readonly shard?: Shard;
   readonly settings: readonly Override[];
   readonly resume?: boolean;
@@ -99,9 +104,15 @@ export function startHunt(
     required,
     ownTimes: distinctTimes(scenario, models),
     toExercise: partsToExercise(cases, models),
+    ownChecks: [
+      ...cases.hunting.sometimes,
+      ...(cases.hunting.progress === undefined ? [] : ['hunt.progress']),
+    ],
   });
   const first = request.seed ?? scenario.seed;
-  const count = request.seeds ?? (request.for === undefined ? defaultSeedsOf(cases, models) : SEEDS_MAX);
+  const count = request.exhaustive
+    ? 0
+    : (request.seeds ?? (request.for === undefined ? defaultSeedsOf(cases, models) : SEEDS_MAX));
   const commandFor = (part?: Shard) => rerunOf(file, first, count, { ...request, all }, part, options);
   const rerun = commandFor(shard);
   return {
@@ -128,6 +139,37 @@ export function startHunt(
         ...(request.for !== undefined && { timeLimit_s: request.for / 1000 }),
       }),
   };
+}
+
+/**
+ * The budget of the exhaustive search, or 0 if there is none. A hunt whose length the user has chosen has one only if the file
+ * states its bounds. Of several shards, the first makes it.
+ */
+function searchWorkOf(
+  { exhaustive, seeds, for: limit, asIs, shard }: HuntRequest,
+  { hunting }: Cases,
+): number {
+  if (exhaustive) return limit === undefined ? EXHAUSTIVE_WORK.alone : Infinity;
+  if (asIs || (shard?.index ?? 1) > 1) return 0;
+  return hunting.exhaustive
+    ? EXHAUSTIVE_WORK.alone
+    : (seeds ?? limit) === undefined
+      ? EXHAUSTIVE_WORK.beside
+      : 0;
+}
+
+/** Makes the exhaustive search of a hunt whose seeds have run. It yields after each turn, and ends early if it gets true. */
+export function* exhaust(
+  hunted: Hunted,
+  scenario: Scenario,
+  request: HuntRequest,
+): Generator<number, Hunted, boolean> {
+  const { cases, models, search } = hunted;
+  const work = searchWorkOf(request, cases);
+  if (work === 0 || (search.found.length > 0 && !runsAll(request))) return hunted;
+  const searched = yield* searchExhaustively(withHuntDefaults(scenario), models, cases.hunting, { work });
+  search.takeSearch(searched);
+  return { ...hunted, cases: { ...cases, ...(searched.failure && { searched: searched.failure.scenario }) } };
 }
 
 /** Shards always run all their seeds. */
@@ -180,10 +222,14 @@ export async function runHunt(
     save(search, false);
   }
   save(search, true);
+  const isOver = runner.stopped || (hasRecurred && !all);
+  const searched = isOver
+    ? hunted
+    : await exhaustWith(runner, exhaust(hunted, scenario, request), file, request);
   // A hunt that stops at its first failure is complete.
   const interrupted = runner.stopped && (all || search.found.length === 0);
   return {
-    ...hunted,
+    ...searched,
     result: ({ regressions, ...around }) =>
       hunted.result({
         ...around,
@@ -191,6 +237,25 @@ export async function runHunt(
         ...(interrupted && { interrupted: true }),
       }),
   };
+}
+
+/** Shows the progress of the search, and lets signals through. Only `--exhaustive` gives it a time limit. */
+async function exhaustWith(
+  runner: Runner,
+  steps: ReturnType<typeof exhaust>,
+  file: string,
+  { exhaustive, for: limitMs = Infinity }: HuntRequest,
+): Promise<Hunted> {
+  const progress = runner.progress({ label: `${file}: exhaustive search`, runs: undefined });
+  const endsAt = performance.now() + (exhaustive ? limitMs : Infinity);
+  for (let step = steps.next(false); ; step = steps.next(runner.stopped || performance.now() >= endsAt)) {
+    if (step.done) {
+      progress.end();
+      return step.value;
+    }
+    progress.update(0, `${formatCount(step.value, 'state')}, `);
+    await runner.pause?.();
+  }
 }
 
 /** Runs the seeds from the index `from` on. */
@@ -225,6 +290,8 @@ function announce(file: string, found: Found, request: HuntRequest, runner: Runn
 /** The command that repeats the case of one seed of a hunt. */
 export function caseCommand(file: string, seed: string, request: HuntRequest, options: RunOptions): string {
   const { for: _, all: __, require: ___, ...ofCases } = request;
+  if (isOfSearch(seed))
+    return `${rerunOf(file, seed, 0, { ...ofCases, exhaustive: true }, undefined, options)} --no-shrink`;
   return `${rerunOf(file, seed, 1, ofCases, undefined, options)} --no-shrink`;
 }
 
@@ -272,13 +339,13 @@ function rerunOf(
   file: string,
   first: string,
   count: number | undefined,
-  { seeds, for: time, faults, progress, asIs, all, require, settings }: HuntRequest,
+  { seeds, for: time, faults, progress, asIs, all, require, exhaustive, settings }: HuntRequest,
   shard: Shard | undefined,
   { shuffleTies = false }: RunOptions,
 ): string {
   const parts = [
-    `foretell hunt ${quoted(file)} --seed ${quoted(first)}`,
-    count !== undefined && (time === undefined || seeds !== undefined) && `--runs ${count}`,
+    `foretell hunt ${quoted(file)} ${exhaustive ? '--exhaustive' : `--seed ${quoted(first)}`}`,
+    count && (time === undefined || seeds !== undefined) && `--runs ${count}`,
     time !== undefined && `--for ${time / 1000}s`,
     asIs && '--as-is',
     faults && `--faults ${faults.min}..${faults.max}`,

@@ -17,6 +17,7 @@ import type { Models } from '../run/simulate.js';
 import { NO_ACTIVITY } from './activity.js';
 import type { CaseOutcome } from './case.js';
 import { keyOfPart } from './exercised-parts.js';
+import type { Searched } from './exhaustive/exhaustive.js';
 import type { OwnTime } from './own-times.js';
 import { type Counted, createTotals } from './totals.js';
 import { digestOfCase, huntResult, requiredOf } from './verdict.js';
@@ -42,6 +43,8 @@ export interface HuntOptions {
   readonly ownTimes: readonly OwnTime[];
   /** The result lists those of these parts that no case has exercised. */
   readonly toExercise?: readonly Unexercised[];
+  /** What the key `hunt` asks for besides the expectations. Without seeds, it stays unchecked. */
+  readonly ownChecks?: readonly string[];
 }
 
 /** Parts of the result that the calling command provides. */
@@ -77,6 +80,8 @@ export interface Checkpoint {
 export interface Hunt {
   /** Adds the next outcome, in the order of seeds. Returns true if no more are needed. */
   take(outcome: CaseOutcome | LostRun): boolean;
+  /** Adds the exhaustive search, after all seeds. */
+  takeSearch(searched: Searched): void;
   readonly done: number;
   readonly found: readonly Found[];
   /** Digest of all cases so far. */
@@ -89,13 +94,14 @@ export interface Hunt {
 
 export function createHunt(
   scenario: Scenario,
-  { all, required, ownTimes, toExercise = [] }: HuntOptions,
+  { all, required, ownTimes, toExercise = [], ownChecks = [] }: HuntOptions,
 ): Hunt {
   let done = 0;
   let digest = sumDigests([]);
   const found: Found[] = [];
   const totals = createTotals();
   const exercised = new Set<string>();
+  let exhaustive: Searched['result'] | undefined;
   return {
     take(outcome) {
       const { seed } = outcome;
@@ -111,11 +117,12 @@ export function createHunt(
       }
       totals.add(countedIn(outcome, ownTimes));
       for (const key of outcome.exercised) exercised.add(key);
-      const [failure] = outcome.failures;
-      const known = found.find(({ signature }) => signature === failure?.signature);
-      if (known !== undefined) known.seeds.push(seed);
-      else if (failure !== undefined) found.push({ ...failure, seeds: [seed], outcome });
+      addFailure(found, outcome);
       return (found.length > 0 && !all) || outcome.endsHunt === true;
+    },
+    takeSearch({ result, failure }) {
+      exhaustive = result;
+      if (failure) addFailure(found, failure.outcome);
     },
     get done() {
       return done;
@@ -140,7 +147,8 @@ export function createHunt(
     result({ first, requested, timeLimit_s, minimals, ...surroundings }) {
       const { outlasted, ...counted } = totals.sum();
       const { conditions } = counted;
-      const names = required === 'all' ? conditions.map(conditionName) : required;
+      const names = requested === 0 ? [] : required === 'all' ? conditions.map(conditionName) : required;
+      const correctness = scenario.expect.filter(isCorrectness).map(({ text }) => text);
       const { name, question } = scenario;
       const ignored = scenario.expect.filter((each) => !isCorrectness(each)).map(({ text }) => text);
       return huntResult({
@@ -148,6 +156,8 @@ export function createHunt(
         question,
         ...surroundings,
         ...counted,
+        ...(exhaustive && { exhaustive }),
+        ...(requested === 0 && { expectations: searchedIn(exhaustive, [...correctness, ...ownChecks]) }),
         ...(ignored.length > 0 && { ignored }),
         seeds: { first, done, requested, ...(timeLimit_s !== undefined && { timeLimit_s }) },
         digest,
@@ -156,7 +166,7 @@ export function createHunt(
           const shown = typeof minimal === 'string' ? { minimal: null, notRepeated: minimal } : { minimal };
           return { signature, explanation, seeds: [...seeds], ...shown };
         }),
-        unexercised: toExercise.filter((part) => !exercised.has(keyOfPart(part))),
+        unexercised: toExercise.filter((part) => requested !== 0 && !exercised.has(keyOfPart(part))),
         required: requiredOf(names, conditions),
         ownTimes: ownTimes.map((time, i) => ({
           name: time.name,
@@ -166,6 +176,24 @@ export function createHunt(
       });
     },
   };
+}
+
+function addFailure(found: Found[], outcome: CaseOutcome): void {
+  const [failure] = outcome.failures;
+  const known = found.find(({ signature }) => signature === failure?.signature);
+  if (known !== undefined) known.seeds.push(outcome.seed);
+  else if (failure !== undefined) found.push({ ...failure, seeds: [outcome.seed], outcome });
+}
+
+/** The checks of a hunt without seeds, each with the most states in which it has held. */
+function searchedIn(
+  result: Searched['result'] | undefined,
+  stated: readonly string[],
+): HuntResult['expectations'] {
+  const states = new Map(stated.map((text) => [text, 0]));
+  for (const { expectations, finished } of result?.searches ?? [])
+    for (const text of expectations) states.set(text, Math.max(0, ...finished.map((each) => each.states)));
+  return Array.from(states, ([expectation, checked]) => ({ expectation, checked }));
 }
 
 const NOTHING = {

@@ -45,6 +45,7 @@ export function huntResult(added: Added): HuntResult {
     seeds,
     digest,
     expectations,
+    ...(added.exhaustive && { exhaustive: added.exhaustive }),
     failures,
     regressions,
     conditions,
@@ -94,8 +95,20 @@ function huntVerdict(parts: Added): Pick<HuntResult, 'verdict' | 'reasons'> {
   return { verdict, reasons: [...failing, ...unknown] };
 }
 
-function vacuous({ seeds, expectations, activity }: Added): readonly HuntReason[] {
-  if (seeds.done === 0) return [{ kind: 'no seeds' }];
+/** Whether a search that the file or the command asks for has fallen short. */
+function isUnfinished({ exhaustive, seeds }: Added): boolean {
+  const { isStated, obstacle, searches = [] } = exhaustive ?? {};
+  if (obstacle !== undefined) return isStated === true || seeds.requested === 0;
+  return (
+    isStated === true &&
+    searches.some(({ finished, unfinished }) => finished.length === 0 || unfinished.length > 0)
+  );
+}
+
+function vacuous(parts: Added): readonly HuntReason[] {
+  const { seeds, expectations, activity, exhaustive } = parts;
+  if (isUnfinished(parts)) return [{ kind: 'unfinished search' }];
+  if (seeds.done === 0 && !(seeds.requested === 0 && exhaustive)) return [{ kind: 'no seeds' }];
   return expectations
     .filter(({ checked }) => checked === 0)
     .map(

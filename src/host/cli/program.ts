@@ -178,6 +178,11 @@ common(program.command('hunt'))
     wholeNumber('--runs', 1, SEEDS_MAX),
   )
   .option('--for <duration>', 'time limit, such as 5m', milliseconds('--for'))
+  .addOption(
+    new Option('--exhaustive', 'try every order of events in small cases, in place of random runs').conflicts(
+      ['seed', 'runs', 'resume', 'asIs', 'require', 'shard'],
+    ),
+  )
   .option('--resume', 'continue an earlier hunt, skipping the seeds that it has completed')
   .option('--all', 'continue after the first failure, and report every distinct failure')
   .option('--faults <range>', 'number of random faults, such as 0..6 or 3', range('--faults'))

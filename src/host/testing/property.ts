@@ -2,10 +2,11 @@
 
 import { huntSummary } from '../../../reports/pages/hunt-page.js';
 import type { HuntResult } from '../../analysis/results/hunt.js';
+import { isOfSearch } from '../../analysis/results/search-seed.js';
 import { runCase } from '../../experiment/hunt/case.js';
 import { generateScenario } from '../../experiment/hunt/generate.js';
 import { replayed, type TestedRegression, testRegression } from '../../experiment/hunt/regression.js';
-import { type Hunted, startHunt } from '../../experiment/hunt/run.js';
+import { exhaust, type Hunted, startHunt } from '../../experiment/hunt/run.js';
 import { hasChecks } from '../../experiment/hunt/tracker.js';
 import { runProcedureHere } from '../../experiment/run-one.js';
 import { UsageError } from '../../kernel/thrown.js';
@@ -25,7 +26,7 @@ import { warnOf } from './uncontrolled.js';
 export interface PropertyOptions extends CaseOptions {
   /** The expectations to check, written as for matchers. The default is the file's expectations, except bounds on metrics. */
   readonly expectations?: readonly string[];
-  /** Number of cases. The default is that of `foretell hunt`: at least 1,000, or 100 with programs. */
+  /** Number of cases. The default is that of `foretell hunt`: at least 1,000, or 100 with programs, and an exhaustive search. */
   readonly runs?: number;
   /** The seed of the first case; by default, that of the file. */
   readonly seed?: number | string;
@@ -137,13 +138,18 @@ function hunt(
     if (search.take(runCase(generateScenario(cases, models, seeds.at(search.done)!), models))) break;
     checkTimeout?.(search.done, seeds.length);
   }
-  return hunted;
+  const steps = exhaust(hunted, scenario, request);
+  for (let step = steps.next(false); ; step = steps.next(performance.now() >= endsAt)) {
+    if (step.done) return step.value;
+    checkTimeout?.(search.done, seeds.length);
+  }
 }
 
 function summaryOf(result: HuntResult): string {
   // Only the command has the option --verbose.
   const text = huntSummary(result, { width: WIDTH, color: false }).replace(/^ *More: [\s\S]*/m, '');
   const [first] = result.failures;
-  const again = first?.minimal ? `\n\nIn this test: { path: '${first.seeds[0]}' }` : '';
+  const again =
+    first?.minimal && !isOfSearch(first.seeds[0]!) ? `\n\nIn this test: { path: '${first.seeds[0]}' }` : '';
   return pasteable(text.trimEnd() + again);
 }

@@ -15,6 +15,27 @@ export const VALUES: readonly Schema[] = [
 const namedOnly = ({ fault }: Outside['keywords']): readonly string[] =>
   faultsWith(fault).flatMap(({ name, isDrawnByDefault }) => (isDrawnByDefault === false ? name : []));
 
+const BOUNDS = settings({
+  operations: { kind: 'count', min: 1, max: 20, default: 2, doc: 'The most operations of clients.' },
+  crashes: { kind: 'count', min: 0, max: 20, default: 0, doc: 'The most crashes. A node restarts at once.' },
+  timeouts: { kind: 'count', min: 0, max: 20, default: 0, doc: 'The most timers that fire.' },
+  duplicates: {
+    kind: 'count',
+    min: 0,
+    max: 20,
+    default: 0,
+    doc: 'The most messages between nodes that arrive twice.',
+  },
+  overtakes: {
+    kind: 'count',
+    min: 0,
+    max: 20,
+    unlimited: true,
+    default: 0,
+    doc: 'The most events that overtake an earlier message on their link, or a sync, a job or a message that their node awaits from itself.',
+  },
+});
+
 export const HUNT = settings({
   faults: {
     kind: parseFaultCount,
@@ -66,6 +87,12 @@ export const HUNT = settings({
     positive: true,
     optional: true,
     doc: 'The longest allowed time without a successful operation. Setting it enables a liveness check: the hunt injects faults, then heals a majority of the nodes, and enforces the limit from then on.',
+  },
+  exhaustive: {
+    kind: 'mapping',
+    keys: BOUNDS,
+    optional: true,
+    doc: 'The bounds that the exhaustive search must finish. By default they grow for as long as its budget lasts.',
   },
   sometimes: {
     kind: 'text',

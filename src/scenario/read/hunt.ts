@@ -74,7 +74,7 @@ export function readHunt(
   const byDefault = huntingOf(scenario);
   if (node === undefined || isNull(node)) return byDefault;
   const section = readSettings(context, node, 'hunt', HUNT, node.offset);
-  const { faults, kinds, network, workload, progress } = section.values;
+  const { faults, kinds, network, workload, progress, exhaustive } = section.values;
   const read: Reading = { ...around, context, at: (key) => section.node(key as 'faults') };
   const vary = readVary(context, section.node('vary'), check, around.textAt);
   const allKinds = faultsWith(byDefault.ownFaults).map(nameOf);
@@ -90,6 +90,7 @@ export function readHunt(
     vary,
     progress,
     sometimes: readSometimes(read, section.values.sometimes ?? []),
+    ...(exhaustive && { exhaustive }),
   };
 }
 

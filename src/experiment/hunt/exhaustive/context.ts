@@ -16,7 +16,8 @@ import { Unsearchable } from './unsearchable.js';
 const QUERIES = ['name', 'groupName', 'address', 'token', 'draw', 'requestSize', 'retransmissionTimeout'];
 
 /** These record what no check of the search reads, or ask about something that it does not have. */
-const IGNORED = `count countUse countDeferred measure emit sometimes version waiting track guard recordRejection announcePrimary
+const IGNORED =
+  `count countUse countDeferred measure emit sometimes version waiting track guard recordRejection announcePrimary
   firstLeader holdClients releaseClients endHold fault connectionOf isSendingBulk`.split(/\s+/);
 
 /** Stands for a meter or an episode. */
@@ -99,7 +100,12 @@ export class SearchContext {
     else this.reply(request, result.status === 'unknown' || result.status === 'no' ? result.status : 'fail');
   }
 
-  private reply({ from, id }: Request, status: Reply['status'], value: Json = null, tokens?: Reply['tokens']): void {
+  private reply(
+    { from, id }: Request,
+    status: Reply['status'],
+    value: Json = null,
+    tokens?: Reply['tokens'],
+  ): void {
     this.send(from, { kind: 'reply', id, status, value: deepCopy(value), tokens } as Reply);
   }
 
@@ -114,16 +120,38 @@ export class SearchContext {
 
   after(delay: Duration, message: Message, name = ''): void {
     if (delay < Infinity)
-      this.machine.await({ source: 'timer', message: signed(message, this.self), queue: undefined, name, delay });
+      this.machine.await({
+        source: 'timer',
+        message: signed(message, this.self),
+        queue: undefined,
+        name,
+        delay,
+      });
   }
 
-  serve(resource: string, delay: Duration, done: Message | undefined, options?: ServeOptions<Message>): number {
+  serve(
+    resource: string,
+    delay: Duration,
+    done: Message | undefined,
+    options?: ServeOptions<Message>,
+  ): number {
     const { servers, queueLimit, discipline = 'fifo' } = this.resource(resource);
-    if (options?.started ?? options?.dropped ?? (delay === Infinity || this.occupancy(resource).waiting >= queueLimit))
+    if (
+      options?.started ??
+      options?.dropped ??
+      (delay === Infinity || this.occupancy(resource).waiting >= queueLimit)
+    )
       refuse(this, 'holds a resource, or may reject a job');
-    const queue = servers === 1 && discipline === 'fifo' && options?.priority === undefined ? resource : undefined;
+    const queue =
+      servers === 1 && discipline === 'fifo' && options?.priority === undefined ? resource : undefined;
     if (done !== undefined)
-      this.machine.await({ source: 'job', message: signed(done, this.self), queue, name: ` ${resource}`, delay });
+      this.machine.await({
+        source: 'job',
+        message: signed(done, this.self),
+        queue,
+        name: ` ${resource}`,
+        delay,
+      });
     return 0;
   }
 
@@ -154,8 +182,13 @@ export class SearchContext {
 
   /** No group changes its size. */
   controlPlane(): object {
-    const get = (_: object, name: string) => (name === 'deployment' ? () => undefined : refuse(this, 'uses the control plane'));
-    return new Proxy({}, { get });
+    const queries = {
+      deployment: () => undefined,
+      placeOf: (node: NodeId) => this.machine.habitat.node.ctx.controlPlane().placeOf(node),
+    };
+    return new Proxy(queries, {
+      get: (own, name) => Reflect.get(own, name) ?? refuse(this, 'uses the control plane'),
+    });
   }
 
   timeLeft(): Duration {

@@ -5,12 +5,15 @@
  */
 
 import type { ExhaustiveResult } from '../../../analysis/results/exhaustive.js';
+import { searchSeed } from '../../../analysis/results/search-seed.js';
+import { sumOf } from '../../../kernel/collect.js';
 import { contradictionsIn } from '../../../scenario/never.js';
 import type { Hunting, Scenario } from '../../../scenario/scenario.js';
 import type { Models } from '../../run/simulate.js';
 import { type CaseOutcome, runCase } from '../case.js';
 import { boundsUpTo, frontierOf, maximal } from './growth.js';
 import { Histories } from './histories.js';
+import { checkedInvariants } from './invariants.js';
 import { CLOCK_READ, type Clocks } from './machine.js';
 import { Search, type Subject } from './search.js';
 import { shortened } from './shorten.js';
@@ -34,7 +37,7 @@ export interface Searched {
 }
 
 /** The work of a default hunt's search, and of one that the file or the command asks for. */
-export const EXHAUSTIVE_WORK = { beside: 8_000_000, alone: 200_000_000 };
+export const EXHAUSTIVE_WORK = { beside: 5_000_000, alone: 200_000_000 };
 
 /** These keep the memory below 1 GB. */
 const STATES_MAX = 12_000_000;
@@ -45,16 +48,19 @@ const TURN = 20_000;
 const UNCONFIRMED_MAX = 5;
 const SEEDS = 30;
 
-/** The cases of the search have seeds with this prefix. */
-export const SEED_PREFIX = 'exhaustive-';
-
-const UNLIMITED: Bounds = { operations: Infinity, crashes: Infinity, timeouts: Infinity, duplicates: Infinity, overtakes: Infinity };
+const UNLIMITED: Bounds = {
+  operations: Infinity,
+  crashes: Infinity,
+  timeouts: Infinity,
+  duplicates: Infinity,
+  overtakes: Infinity,
+};
 
 const orNull = (bound: number): number | null => (bound < Infinity ? bound : null);
 
 class Unconfirmed extends Unsearchable {}
 
-/** Yields the share of the budget that is spent, and ends early if it is resumed with true. */
+/** Yields the number of states so far, and ends early if it is resumed with true. */
 export function* searchExhaustively(
   scenario: Scenario,
   models: Models,
@@ -62,15 +68,18 @@ export function* searchExhaustively(
   options: ExhaustiveOptions,
 ): Generator<number, Searched, boolean | undefined> {
   let system: System | undefined;
-  for (let clocks: Clocks = 'unread'; ; )
+  for (let clocks: Clocks = 'unread'; ;)
     try {
       system ??= systemOf(scenario, models, hunting);
-      return yield* new Campaign(system, clocks, hunting.exhaustive, options).run();
+      return yield* new Campaign(system, clocks, hunting, options).run();
     } catch (error) {
       if (error === CLOCK_READ) clocks = 'timers';
       // The monotonic clock may serve as an id.
       else if (error instanceof Unconfirmed && clocks === 'timers') clocks = 'counting';
-      else if (error instanceof Unsearchable) return { result: { searches: [], obstacle: error.message } };
+      else if (error instanceof Unsearchable)
+        return {
+          result: { searches: [], obstacle: error.message, ...(hunting.exhaustive && { isStated: true }) },
+        };
       else throw error;
     }
 }
@@ -82,7 +91,17 @@ interface Series {
   /** What needs no further search. */
   readonly covered: Bounds[];
   running: { readonly search: Search; spent: number }[];
+  /** The states of the searches that have ended. */
+  visited: number;
 }
+
+const statesIn = ({ running }: Series): number => sumOf(running, ({ search }) => search.states);
+
+/** A larger case takes so much longer that it gets a smaller share of the budget. */
+const costOf = ({ search, spent }: Series['running'][number]): number => {
+  const { operations, timeouts, duplicates, overtakes } = search.options.bounds;
+  return spent * (1 << Math.min(30, operations + timeouts + duplicates + overtakes));
+};
 
 class Campaign {
   private readonly tables: Tables;
@@ -94,30 +113,40 @@ class Campaign {
   constructor(
     system: System,
     private readonly clocks: Clocks,
-    private readonly stated: Bounds | undefined,
+    private readonly hunting: Hunting,
     private readonly options: ExhaustiveOptions,
   ) {
     const transitions = new Transitions(habitatsIn(system.world, clocks, true));
-    this.tables = { system, transitions, histories: new Histories(system, transitions) };
-    this.all = boundsUpTo(system.boundsMax, stated);
+    this.tables = {
+      system,
+      transitions,
+      histories: new Histories(system, transitions),
+      checkedRules: new Set(),
+    };
+    this.all = boundsUpTo(system.boundsMax, hunting.exhaustive);
     this.revived = options.reduces === false ? undefined : new Set();
-    const subjects = [system.expectations.length > 0 && 'histories', system.monitored.length > 0 && 'invariants'] as const;
-    this.series = subjects.flatMap((subject) => (subject ? { subject, finished: [], covered: [], running: [] } : []));
+    const subjects = [
+      system.expectations.length > 0 && 'histories',
+      system.monitored.length > 0 && 'invariants',
+    ] as const;
+    this.series = subjects.flatMap((subject) =>
+      subject ? { subject, finished: [], covered: [], running: [], visited: 0 } : [],
+    );
     for (const each of this.series) this.extend(each);
   }
 
   *run(): Generator<number, Searched, boolean | undefined> {
-    for (let spent = 0; spent < this.options.work && this.fitsMemory(); ) {
+    for (let spent = 0; spent < this.options.work && this.fitsMemory();) {
       const turns = this.series.flatMap((series) => series.running.map((own) => ({ series, own })));
       if (turns.length === 0) break;
-      const { series, own } = turns.reduce((a, b) => (b.own.spent < a.own.spent ? b : a));
+      const { series, own } = turns.reduce((a, b) => (costOf(b.own) < costOf(a.own) ? b : a));
       const before = this.workOf(own.search);
       const failure = this.takeTurn(own.search, before + TURN);
-      if (failure) return { result: this.result(), failure };
+      if (failure) return { result: { ...this.result(), seed: failure.scenario.seed }, failure };
       own.spent += this.workOf(own.search) - before;
       spent += this.workOf(own.search) - before;
       if (own.search.isDone) this.finish(series, own.search);
-      if (yield spent / this.options.work) break;
+      if (yield this.series.reduce((sum, each) => sum + each.visited + statesIn(each), 0)) break;
     }
     if (this.unconfirmed > 0) this.giveUp();
     return { result: this.result() };
@@ -128,8 +157,7 @@ class Campaign {
   }
 
   private fitsMemory(): boolean {
-    const states = this.series.flatMap(({ running }) => running).reduce((sum, { search }) => sum + search.states, 0);
-    return states < STATES_MAX && this.tables.transitions.size < TRANSITIONS_MAX;
+    return sumOf(this.series, statesIn) < STATES_MAX && this.tables.transitions.size < TRANSITIONS_MAX;
   }
 
   private takeTurn(search: Search, until: number): Searched['failure'] {
@@ -143,16 +171,21 @@ class Campaign {
   }
 
   private giveUp(): never {
-    throw new Unconfirmed('the model seems to depend on elapsed time or on chance: an order of events violates it that no run could repeat');
+    throw new Unconfirmed(
+      'the model seems to depend on elapsed time or on chance: an order of events violates it that no run could repeat',
+    );
   }
 
   private confirmed(violating: State, { options: { subject, bounds } }: Search): Searched['failure'] {
     const path = shortened(violating, this.tables, subject, bounds);
     for (const pace of PACES)
       for (let i = 1; i <= SEEDS; i++) {
-        const scenario = scenarioOf(this.tables, path, pace, `${SEED_PREFIX}${i}`);
+        const scenario = scenarioOf(this.tables, path, pace, searchSeed(i));
         if (scenario === undefined || contradictionsIn(scenario) > 0) continue;
-        const expect = [...this.tables.system.expectations, ...scenario.expect.filter(({ kind }) => kind === 'invariant')];
+        const expect = [
+          ...this.tables.system.expectations,
+          ...scenario.expect.filter(({ kind }) => kind === 'invariant'),
+        ];
         const outcome = runCase({ ...scenario, expect }, this.tables.system.models);
         if (outcome.failures.length > 0) return { scenario: { ...scenario, expect }, outcome };
       }
@@ -161,6 +194,7 @@ class Campaign {
 
   private finish(series: Series, search: Search): void {
     const { covered, states, hasSuccess } = search;
+    series.visited += states;
     // Until an operation can succeed, as before an election, only more timeouts are of use.
     const isIdle = covered.operations > 0 && !hasSuccess;
     if (!isIdle) series.finished.push({ ...covered, states });
@@ -180,19 +214,35 @@ class Campaign {
   }
 
   private result(): ExhaustiveResult {
-    if (process.env.DBG) console.log(this.revived, this.tables.transitions.size, this.tables.transitions.work, this.tables.histories.work);
-    if (process.env.P) for (const { search } of this.series[0]!.running) { let b: any[] = []; for (const s of (search as any).open) { const p = []; for (let x = s; x.parent; x = x.parent) p.unshift(x); if (p.length > b.length) b = p; } console.log(b.length, b.slice(0, 60).map(({ transition: { event: e, sent } }) => e.node + ' ' + e.source + ' ' + JSON.stringify(e.message)?.slice(0, 130) + ' -> ' + sent.map((x: any) => x.message.kind + x.node)).join('\n')); }
     const { system, transitions } = this.tables;
-    const shown = <T extends Bounds>(each: T) => ({ ...each, timeouts: orNull(each.timeouts), overtakes: orNull(each.overtakes) });
-    const fixed = [this.clocks !== 'unread' && 'clocks', transitions.hasDrawn && 'random numbers'] as const;
+    const shown = <T extends Bounds>(each: T) => ({
+      ...each,
+      timeouts: orNull(each.timeouts),
+      overtakes: orNull(each.overtakes),
+    });
+    const fixed = [
+      system.clients.some(({ schedule, keys }) => !schedule && keys.count > 1) && 'keys',
+      system.clients.some(({ attempts }) => attempts > 1) && 'retries',
+      this.clocks !== 'unread' && 'clocks',
+      transitions.hasDrawn && 'random numbers',
+      this.hunting.vary.length > 0 && 'the values of hunt.vary',
+    ] as const;
     return {
-      searches: this.series.map(({ subject, finished, running }) => ({
-        expectations: subject === 'histories' ? system.expectations.map(({ text }) => text) : system.monitored.map(({ name }) => `invariant(${name})`),
-        finished: maximal(finished).map(shown),
-        unfinished: running.map(({ search }) => ({ ...shown(search.options.bounds), states: search.states })),
-      })),
+      searches: this.series
+        .map(({ subject, finished, running }) => ({
+          expectations:
+            subject === 'histories'
+              ? system.expectations.map(({ text }) => text)
+              : checkedInvariants(this.tables),
+          finished: maximal(finished).map(shown),
+          unfinished: running.map(({ search }) => ({
+            ...shown(search.options.bounds),
+            states: search.states,
+          })),
+        }))
+        .filter(({ expectations }) => expectations.length > 0),
       fixed: fixed.filter((each) => each !== false),
-      ...(this.stated && { isStated: true }),
+      ...(this.hunting.exhaustive && { isStated: true }),
     };
   }
 }

@@ -3,8 +3,17 @@
 import { scramble } from '../../../kernel/hash.js';
 import { violatesInvariant } from './invariants.js';
 import { Seen } from './seen.js';
-import { type Bounds, isIgnored, pathTo, placeOnLink, Space, type State, type Tables, UNREDUCED } from './space.js';
-import type { Event, Local, Transition } from './transitions.js';
+import {
+  type Bounds,
+  isIgnored,
+  pathTo,
+  placeOnLink,
+  Space,
+  type State,
+  type Tables,
+  UNREDUCED,
+} from './space.js';
+import type { Local, Transition } from './transitions.js';
 
 /** The expectations on histories, or the invariants of the monitors. Each has searches of its own. */
 export type Subject = 'histories' | 'invariants';
@@ -42,7 +51,11 @@ export class Search {
       note(ignoring, this.dropped);
       return true;
     };
-    this.space = new Space(tables, bounds, revived ? { mergesSilentSteps: subject === 'histories', drops } : UNREDUCED);
+    this.space = new Space(
+      tables,
+      bounds,
+      revived ? { mergesSilentSteps: subject === 'histories', drops } : UNREDUCED,
+    );
     this.begin();
   }
 
@@ -109,14 +122,26 @@ export class Search {
     const { isLossy, isOrdered } = this.tables.system;
     if (revived === undefined) return true;
     note(transition!, this.taken);
-    if (isIgnored(transition!) && transition!.event.source !== 'client' && (isLossy || !isOrdered)) return false;
+    if (isIgnored(transition!) && transition!.event.source !== 'client' && (isLossy || !isOrdered))
+      return false;
     return subject === 'invariants' || !history.isComplete || history.operations.length < bounds.operations;
   }
 
   /** The hash of a state is a sum, so the order of messages counts only where it is weighted. */
-  private isNew({ locals, inboxes, history, focus, crashes, timeouts, duplicates, overtakes }: State): boolean {
+  private isNew({
+    locals,
+    inboxes,
+    history,
+    focus,
+    crashes,
+    timeouts,
+    duplicates,
+    overtakes,
+  }: State): boolean {
     const { keepsOrder } = this.space;
-    const counts = scramble(focus + 1 + (crashes << 4) + (timeouts << 11) + (duplicates << 18) + (overtakes << 25));
+    const counts = scramble(
+      focus + 1 + (crashes << 4) + (timeouts << 11) + (duplicates << 18) + (overtakes << 25),
+    );
     let low = (history.low + counts) | 0;
     let { high } = history;
     for (let node = 0; node < locals.length; node++) {

@@ -8,7 +8,7 @@
  */
 
 import type { NodeId } from '../../../model/message.js';
-import type { History, Histories } from './histories.js';
+import type { Histories, History } from './histories.js';
 import type { System } from './system.js';
 import type { Event, Local, Transition, Transitions } from './transitions.js';
 
@@ -42,6 +42,8 @@ export interface Tables {
   readonly system: System;
   readonly transitions: Transitions;
   readonly histories: Histories;
+  /** Each rule that a monitor has checked, after the name of its group and a dot. */
+  readonly checkedRules: Set<string>;
 }
 
 export interface Reductions {
@@ -95,7 +97,8 @@ export class Space {
       this.hasMoreOvertakes = true;
       this.hasMoreTimeouts ||= busy.own.keys().some(({ source }) => source === 'timer');
       for (const event of busy.own.keys())
-        if (event === busy.next || (event.source === 'crash' && this.allows(state, event))) all.push(this.after(state, event, inboxes[busy.node]!));
+        if (event === busy.next || (event.source === 'crash' && this.allows(state, event)))
+          all.push(this.after(state, event, inboxes[busy.node]!));
       return all;
     }
     for (let node = 0; node < locals.length; node++) {
@@ -122,7 +125,10 @@ export class Space {
     }
     if (source !== 'crash') return true;
     const { members, downMax } = this.tables.system.limits[node]!;
-    return crashes < this.bounds.crashes && members.filter((each) => each !== node && locals[each]!.isRecovering).length < downMax;
+    return (
+      crashes < this.bounds.crashes &&
+      members.filter((each) => each !== node && locals[each]!.isRecovering).length < downMax
+    );
   }
 
   /** A message arrives after those before it on its link, or they are lost, or it overtakes them. */
@@ -131,7 +137,8 @@ export class Space {
     const inbox = state.inboxes[node]!;
     const deliver = (from: readonly Event[], index: number, overtakes: boolean) => {
       all.push(this.after(state, from[index]!, from.toSpliced(index, 1), overtakes));
-      if (state.duplicates < this.bounds.duplicates) all.push(this.after(state, from[index]!, from, overtakes, 1));
+      if (state.duplicates < this.bounds.duplicates)
+        all.push(this.after(state, from[index]!, from, overtakes, 1));
     };
     for (let i = 0; i < inbox.length; i++) {
       const earlier = this.keepsOrder ? placeOnLink(inbox, i) : 0;
@@ -139,7 +146,12 @@ export class Space {
         deliver(inbox, i, false);
         continue;
       }
-      if (isLossy || !isOrdered) deliver(inbox.filter(({ from }, j) => j >= i || from !== inbox[i]!.from), i - earlier, false);
+      if (isLossy || !isOrdered)
+        deliver(
+          inbox.filter(({ from }, j) => j >= i || from !== inbox[i]!.from),
+          i - earlier,
+          false,
+        );
       if (isOrdered) continue;
       if (this.isPrompt(state)) this.hasMoreOvertakes = true;
       else deliver(inbox, i, true);
@@ -153,11 +165,18 @@ export class Space {
     const local = state.locals[node]!;
     const transition = transitions.of(local, event);
     const { to, sent, replies } = transition;
-    const isOvertaking = overtakes || (local.next !== undefined && event !== local.next && source !== 'crash');
+    const isOvertaking =
+      overtakes || (local.next !== undefined && event !== local.next && source !== 'crash');
     const locals = state.locals.with(node, to);
-    const inboxes = state.inboxes.with(node, to === local ? inbox : inbox.filter((each) => this.matters(to, each)));
+    const inboxes = state.inboxes.with(
+      node,
+      to === local ? inbox : inbox.filter((each) => this.matters(to, each)),
+    );
     // Whether a node may crash depends on the others that are recovering.
-    let isSilent = replies.length === 0 && (system.limits[node]!.downMax === Infinity || !(to.isRecovering || local.isRecovering || source === 'crash'));
+    let isSilent =
+      replies.length === 0 &&
+      (system.limits[node]!.downMax === Infinity ||
+        !(to.isRecovering || local.isRecovering || source === 'crash'));
     // A step that the node had to take belongs to the one before it.
     if (this.isPrompt(state) && local.next !== undefined) isSilent &&= state.focus === node;
     for (const message of sent) {

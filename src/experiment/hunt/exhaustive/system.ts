@@ -44,24 +44,32 @@ const NODES_MAX = 9;
 
 /** The checks that a history decides by its order alone, and that no later operation can satisfy again. */
 const OF_ORDER: ReadonlySet<string> = new Set(
-  'linearizable sequential causal read-your-writes monotonic-reads monotonic-writes writes-follow-reads counter unique-ids'.split(' '),
+  'linearizable sequential causal read-your-writes monotonic-reads monotonic-writes writes-follow-reads counter unique-ids'.split(
+    ' ',
+  ),
 );
 
 /** Throws {@link Unsearchable} for what the file itself rules out. The rest shows when the handlers run. */
 export function systemOf(stated: Scenario, models: Models, hunting: Hunting): System {
   const scenario: Scenario = { ...stated, faults: [], observe: [], warmUp: 0, warmUpBy: { kind: 'time' } };
   const cluster = clusterOf(scenario, models, hunting);
-  const mayCause = (...kinds: string[]) => hunting.faults.max > 0 && kinds.some((kind) => hunting.kinds.includes(kind));
-  const obstacle = obstacleIn(scenario, models) ?? (!hunting.network && !mayCause('hold', 'degrade') && 'the key hunt allows no late messages');
+  const mayCause = (...kinds: string[]) =>
+    hunting.faults.max > 0 && kinds.some((kind) => hunting.kinds.includes(kind));
+  const obstacle =
+    obstacleIn(scenario, models) ??
+    (!hunting.network && !mayCause('hold', 'degrade') && 'the key hunt allows no late messages');
   if (obstacle) throw new Unsearchable(obstacle);
   const world = worldOf(scenario, models, scenario.seed);
   const expectations = scenario.expect.filter(({ kind }) => OF_ORDER.has(kind));
   const monitored = [...world.groups.values()].filter(({ checked }) => Object.keys(checked).length > 0);
-  if (expectations.length + monitored.length === 0) throw new Unsearchable('it can check none of the expectations');
+  if (expectations.length + monitored.length === 0)
+    throw new Unsearchable('it can check none of the expectations');
   const limits = world.nodes.flatMap(({ group: { name, model, members } }) => {
     const target = cluster.groups.find((each) => each.name === name);
     const crashes = target !== undefined && mayCause('crash') && !target.never.has('crash');
-    return model === undefined ? [] : { members, downMax: !crashes ? 0 : target.downMax < members.length ? target.downMax : Infinity };
+    return model === undefined
+      ? []
+      : { members, downMax: !crashes ? 0 : target.downMax < members.length ? target.downMax : Infinity };
   });
   const { clients } = scenario;
   return {
@@ -89,7 +97,8 @@ export function systemOf(stated: Scenario, models: Models, hunting: Hunting): Sy
 function obstacleIn(scenario: Scenario, models: Models): string | undefined {
   const { nodes, clients } = scenario;
   if (hasPrograms(scenario)) return 'the system runs programs';
-  if (nodes.reduce((sum, { count }) => sum + count, 0) > NODES_MAX) return `the system has more than ${NODES_MAX} nodes`;
+  if (nodes.reduce((sum, { count }) => sum + count, 0) > NODES_MAX)
+    return `the system has more than ${NODES_MAX} nodes`;
   const leased = nodes.find(({ model, params }) => {
     const { lease, clockDriftMax = Infinity } = models.get(model)!.assumes?.(params) ?? {};
     return lease !== undefined || clockDriftMax < Infinity;
@@ -109,7 +118,12 @@ export function habitatsIn({ nodes }: World, clocks: Clocks, isFixed: boolean): 
     .filter(({ group }) => group.model !== undefined)
     .map((node) => {
       if (!node.exists) throw new Unsearchable(`${node.group.name} changes its size`);
-      return { node, clocks, isClient, params: isFixed ? withFixedDelays(node.ctx.params, node.group) : node.ctx.params };
+      return {
+        node,
+        clocks,
+        isClient,
+        params: isFixed ? withFixedDelays(node.ctx.params, node.group) : node.ctx.params,
+      };
     });
 }
 
@@ -124,10 +138,23 @@ function withFixedDelays(params: Record<string, unknown>, { model }: Group): unk
 }
 
 /** Evaluates histories in the record of a run without operations. */
-function checkerOf(scenario: Scenario, models: Models, expectations: readonly Expectation[]): System['violates'] {
-  const idle = { ...scenario, duration: MILLISECOND, clients: scenario.clients.map((group) => ({ ...group, maxOperations: 0 })) };
+function checkerOf(
+  scenario: Scenario,
+  models: Models,
+  expectations: readonly Expectation[],
+): System['violates'] {
+  const idle = {
+    ...scenario,
+    duration: Number(MILLISECOND),
+    clients: scenario.clients.map((group) => ({ ...group, maxOperations: 0 })),
+  };
   const { record } = simulate(idle, models, { seed: scenario.seed, histories: 'all', hasOneWindow: true });
-  const evidence = { scenario, metrics: emptyMetrics(scenario), isHunt: true, linearizable: linearizableIn(models) };
+  const evidence = {
+    scenario,
+    metrics: emptyMetrics(scenario),
+    isHunt: true,
+    linearizable: linearizableIn(models),
+  };
   const { afterFinalReads: _, ...rest } = record;
   return (clients) =>
     expectations.some((expectation) => {

@@ -8,6 +8,7 @@ import { join, relative } from 'node:path';
 import { suiteOfHunt } from '../../../../reports/pages/ci/hunt-suite.js';
 import { foundSummary, huntSummary } from '../../../../reports/pages/hunt-page.js';
 import type { HuntResult } from '../../../analysis/results/hunt.js';
+import { isOfSearch } from '../../../analysis/results/search-seed.js';
 import { adviseHunt } from '../../../experiment/hunt/remedies.js';
 import { caseCommand, type HuntRequest, runHunt } from '../../../experiment/hunt/run.js';
 import { hasChecks } from '../../../experiment/hunt/tracker.js';
@@ -114,7 +115,8 @@ async function huntFile(
   if (
     !options.advice ||
     failures.length === 0 ||
-    failures.some((each) => each.notRepeated) ||
+    // Remedies are tested on the cases of seeds.
+    failures.some((each) => each.notRepeated || isOfSearch(each.seeds[0]!)) ||
     shard !== undefined
   )
     return output.finish(versionOf(found));
