@@ -11,7 +11,7 @@ import { contradictionsIn } from '../../../scenario/never.js';
 import type { Hunting, Scenario } from '../../../scenario/scenario.js';
 import type { Models } from '../../run/simulate.js';
 import { type CaseOutcome, runCase } from '../case.js';
-import { boundsUpTo, frontierOf, maximal } from './growth.js';
+import { boundsUpTo, frontierOf, growingBounds, maximal } from './growth.js';
 import { Histories } from './histories.js';
 import { checkedInvariants } from './invariants.js';
 import { CLOCK_READ, type Clocks } from './machine.js';
@@ -123,7 +123,9 @@ class Campaign {
       histories: new Histories(system, transitions),
       checkedRules: new Set(),
     };
-    this.all = boundsUpTo(system.boundsMax, hunting.exhaustive);
+    this.all = hunting.exhaustive
+      ? boundsUpTo(hunting.exhaustive, system.boundsMax)
+      : growingBounds(system.boundsMax);
     this.revived = options.reduces === false ? undefined : new Set();
     const subjects = [
       system.expectations.length > 0 && 'histories',
@@ -198,7 +200,7 @@ class Campaign {
     // Until an operation can succeed, as before an election, only more timeouts are of use.
     const isIdle = covered.operations > 0 && !hasSuccess;
     if (!isIdle) series.finished.push({ ...covered, states });
-    const isWaiting = isIdle && covered.timeouts < Infinity;
+    const isWaiting = isIdle && covered.timeouts < Infinity && !this.hunting.exhaustive;
     series.covered.push(isWaiting ? { ...UNLIMITED, timeouts: covered.timeouts } : covered);
     this.extend(series);
   }

@@ -9,8 +9,7 @@ const NAMES = ['operations', 'crashes', 'timeouts', 'duplicates', 'overtakes'] a
 /** Unless the file states bounds, they grow to these at most. */
 const USUAL_MAX: Bounds = { operations: 6, crashes: 3, timeouts: 8, duplicates: 2, overtakes: 2 };
 
-export const includes = (outer: Bounds, inner: Bounds): boolean =>
-  NAMES.every((name) => outer[name] >= inner[name]);
+const includes = (outer: Bounds, inner: Bounds): boolean => NAMES.every((name) => outer[name] >= inner[name]);
 
 /** The largest of the bounds. */
 export const maximal = <T extends Bounds>(all: readonly T[]): T[] =>
@@ -19,40 +18,34 @@ export const maximal = <T extends Bounds>(all: readonly T[]): T[] =>
   );
 
 /**
- * All bounds up to those that are stated, the smallest first.
+ * All bounds that a search may reach by itself, the smallest first.
  *
  * @param possible what the assumptions and the clients allow
  */
-export function boundsUpTo(possible: Bounds, stated: Bounds | undefined): Bounds[] {
-  const excluded = (['crashes', 'duplicates'] as const).find(
-    (name) => stated && stated[name] > possible[name],
-  );
-  if (excluded)
-    throw new Unsearchable(
-      `the file asks for ${excluded}, which ${excluded === 'crashes' ? 'its assumptions exclude' : 'need a network with duplicate'}`,
-    );
-  let all: Bounds[] = [
-    {
-      operations: Math.min(1, possible.operations, stated?.operations ?? 1),
-      crashes: 0,
-      timeouts: 0,
-      duplicates: 0,
-      overtakes: 0,
-    },
-  ];
+export function growingBounds(possible: Bounds): Bounds[] {
+  const operations = Math.min(1, possible.operations);
+  let all: Bounds[] = [{ operations, crashes: 0, timeouts: 0, duplicates: 0, overtakes: 0 }];
   for (const name of NAMES) {
-    const most = Math.min(possible[name], (stated ?? USUAL_MAX)[name]);
+    const most = Math.min(possible[name], USUAL_MAX[name]);
     all = all.flatMap((each) =>
-      (most === Infinity ? [0, most] : numbersFrom(each[name], most - each[name] + 1)).map((value) => ({
-        ...each,
-        [name]: value,
-      })),
+      numbersFrom(each[name], most - each[name] + 1).map((value) => ({ ...each, [name]: value })),
     );
   }
   // A second fault seldom matters before a second operation does.
-  const isBalanced = ({ operations, crashes, duplicates }: Bounds) =>
-    operations === 0 || Math.max(crashes, duplicates) <= operations;
-  return stated ? all : all.filter(isBalanced);
+  return all.filter((each) => operations === 0 || Math.max(each.crashes, each.duplicates) <= each.operations);
+}
+
+/** The stated bounds, after some far smaller ones, in which a violation is found sooner. */
+export function boundsUpTo(stated: Bounds, possible: Bounds): Bounds[] {
+  if (stated.crashes > possible.crashes)
+    throw new Unsearchable('the file asks for crashes, which its assumptions exclude');
+  if (stated.duplicates > possible.duplicates)
+    throw new Unsearchable(
+      'the file asks for duplicates, which need a network with duplicate and a model that tolerates them',
+    );
+  const most = Math.min(stated.operations, possible.operations);
+  const smaller = numbersFrom(1, most).map((operations) => ({ ...stated, operations, overtakes: 0 }));
+  return stated.overtakes > 0 || most === 0 ? [...smaller, { ...stated, operations: most }] : smaller;
 }
 
 /** The bounds that are not covered, although all smaller ones are. */

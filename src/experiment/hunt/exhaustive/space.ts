@@ -125,10 +125,8 @@ export class Space {
     }
     if (source !== 'crash') return true;
     const { members, downMax } = this.tables.system.limits[node]!;
-    return (
-      crashes < this.bounds.crashes &&
-      members.filter((each) => each !== node && locals[each]!.isRecovering).length < downMax
-    );
+    if (crashes === this.bounds.crashes || downMax === Infinity) return crashes < this.bounds.crashes;
+    return members.filter((each) => each !== node && locals[each]!.isRecovering).length < downMax;
   }
 
   /** A message arrives after those before it on its link, or they are lost, or it overtakes them. */
@@ -136,7 +134,7 @@ export class Space {
     const { isOrdered, isLossy } = this.tables.system;
     const inbox = state.inboxes[node]!;
     const deliver = (from: readonly Event[], index: number, overtakes: boolean) => {
-      all.push(this.after(state, from[index]!, from.toSpliced(index, 1), overtakes));
+      all.push(this.after(state, from[index]!, without(from, index), overtakes));
       if (state.duplicates < this.bounds.duplicates)
         all.push(this.after(state, from[index]!, from, overtakes, 1));
     };
@@ -167,11 +165,10 @@ export class Space {
     const { to, sent, replies } = transition;
     const isOvertaking =
       overtakes || (local.next !== undefined && event !== local.next && source !== 'crash');
-    const locals = state.locals.with(node, to);
-    const inboxes = state.inboxes.with(
-      node,
-      to === local ? inbox : inbox.filter((each) => this.matters(to, each)),
-    );
+    const locals = state.locals.slice();
+    const inboxes = state.inboxes.slice();
+    locals[node] = to;
+    inboxes[node] = to === local ? inbox : this.withoutIgnored(to, inbox);
     // Whether a node may crash depends on the others that are recovering.
     let isSilent =
       replies.length === 0 &&
@@ -181,7 +178,7 @@ export class Space {
     if (this.isPrompt(state) && local.next !== undefined) isSilent &&= state.focus === node;
     for (const message of sent) {
       if (!this.matters(locals[message.node]!, message)) continue;
-      inboxes[message.node] = [...inboxes[message.node]!, message];
+      inboxes[message.node] = appended(inboxes[message.node]!, message);
       isSilent = false;
     }
     return {
@@ -198,12 +195,33 @@ export class Space {
     };
   }
 
+  private withoutIgnored(local: Local, inbox: readonly Event[]): readonly Event[] {
+    let rest = inbox;
+    for (let i = inbox.length - 1; i >= 0; i--) if (!this.matters(local, inbox[i]!)) rest = without(rest, i);
+    return rest;
+  }
+
   private matters(local: Local, message: Event): boolean {
     const { drops } = this.reductions;
     if (drops === undefined) return true;
     const transition = this.tables.transitions.of(local, message);
     return !(isIgnored(transition) && drops(transition));
   }
+}
+
+// For lists this short, loops are faster than `toSpliced` and a spread.
+
+function without(inbox: readonly Event[], index: number): Event[] {
+  const rest = new Array<Event>(inbox.length - 1);
+  for (let i = 0; i < rest.length; i++) rest[i] = inbox[i < index ? i : i + 1]!;
+  return rest;
+}
+
+function appended(inbox: readonly Event[], message: Event): Event[] {
+  const all = new Array<Event>(inbox.length + 1);
+  for (let i = 0; i < inbox.length; i++) all[i] = inbox[i]!;
+  all[inbox.length] = message;
+  return all;
 }
 
 /** The number of earlier messages from the same sender. */
