@@ -149,13 +149,11 @@ function searchWorkOf(
   { exhaustive, seeds, for: limit, asIs, shard }: HuntRequest,
   { hunting }: Cases,
 ): number {
-  if (exhaustive) return limit === undefined ? EXHAUSTIVE_WORK.alone : Infinity;
+  if (exhaustive && limit !== undefined) return Infinity;
   if (asIs || (shard?.index ?? 1) > 1) return 0;
-  return hunting.exhaustive
-    ? EXHAUSTIVE_WORK.alone
-    : (seeds ?? limit) === undefined
-      ? EXHAUSTIVE_WORK.beside
-      : 0;
+  if (hunting.exhaustive) return EXHAUSTIVE_WORK.stated;
+  if (exhaustive) return EXHAUSTIVE_WORK.alone;
+  return (seeds ?? limit) === undefined ? EXHAUSTIVE_WORK.beside : 0;
 }
 
 /** Makes the exhaustive search of a hunt whose seeds have run. It yields after each turn, and ends early if it gets true. */

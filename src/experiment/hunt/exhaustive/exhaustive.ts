@@ -36,8 +36,8 @@ export interface Searched {
   readonly failure?: { readonly scenario: Scenario; readonly outcome: CaseOutcome };
 }
 
-/** The work of a default hunt's search, and of one that the file or the command asks for. */
-export const EXHAUSTIVE_WORK = { beside: 5_000_000, alone: 200_000_000 };
+/** The work of the search in a default hunt, with `--exhaustive`, and with bounds that the file states. */
+export const EXHAUSTIVE_WORK = { beside: 5_000_000, alone: 30_000_000, stated: 300_000_000 };
 
 /** These keep the memory below 1 GB. */
 const STATES_MAX = 12_000_000;
@@ -197,11 +197,17 @@ class Campaign {
   private finish(series: Series, search: Search): void {
     const { covered, states, hasSuccess } = search;
     series.visited += states;
-    // Until an operation can succeed, as before an election, only more timeouts are of use.
     const isIdle = covered.operations > 0 && !hasSuccess;
     if (!isIdle) series.finished.push({ ...covered, states });
-    const isWaiting = isIdle && covered.timeouts < Infinity && !this.hunting.exhaustive;
-    series.covered.push(isWaiting ? { ...UNLIMITED, timeouts: covered.timeouts } : covered);
+    series.covered.push(covered);
+    if (this.hunting.exhaustive === undefined) {
+      // Until an operation can succeed, as before an election, only more timeouts are of use.
+      if (isIdle && covered.timeouts < Infinity)
+        series.covered.push({ ...UNLIMITED, timeouts: covered.timeouts });
+      // A single operation contradicts no other one, whatever the faults.
+      else if (!isIdle && series.subject === 'histories')
+        series.covered.push({ ...UNLIMITED, operations: 1 });
+    }
     this.extend(series);
   }
 

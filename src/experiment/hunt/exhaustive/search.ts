@@ -28,6 +28,9 @@ export interface SearchOptions {
   readonly revived: Set<string> | undefined;
 }
 
+/** The work of a monitor for each step of a path, in steps of the search. */
+const MONITOR_WORK = 2;
+
 export class Search {
   /** The steps that it has taken, in all its passes. */
   steps = 0;
@@ -113,7 +116,10 @@ export class Search {
       low = (low + visible.low) | 0;
       high = (high + visible.high) | 0;
     }
-    return this.monitored.add(low, high) && violatesInvariant(this.tables, pathTo(state));
+    if (!this.monitored.add(low, high)) return false;
+    const path = pathTo(state);
+    this.steps += MONITOR_WORK * path.length;
+    return violatesInvariant(this.tables, path);
   }
 
   /** Nothing is lost if an ignored message stays on its way, and nothing can be added to a history that has ended. */

@@ -1,0 +1,21 @@
+# yaml-language-server: $schema=../foretell.schema.json
+#
+# foretell hunt --exhaustive finishes these bounds in about a minute. The first election takes two timeouts, because a
+# node that has just started refuses its vote until its own timer has fired.
+name: Raft, in every order
+question: Does Raft stay correct in every order of the events of an election, an operation and a crash?
+duration: 3s
+nodes:
+  db: { model: consensus/raft, count: 3 }
+clients:
+  app:
+    count: 3
+    target: db
+    arrivals: poisson(50/s)
+    operations: { read: 50%, write: 50% }
+    keys: uniform(2)
+expect:
+  - linearizable(app)
+  - invariant(db)
+hunt:
+  exhaustive: { operations: 1, crashes: 1, timeouts: 2 }

@@ -1,0 +1,206 @@
+/** The search finds a flaw within its bounds as a case that fails in the simulator, and claims no more than it has covered. */
+import { describe, expect, test } from 'vitest';
+import { caspaxos } from '../../../../bench/exhaustive/caspaxos.js';
+import { runCase } from '../../../../src/experiment/hunt/case.js';
+import { loaded, searched } from './searched.js';
+
+const scenarioOf = (node = '', rest = '', expect = 'linearizable(app)') => `
+duration: 1s
+nodes: { db: { model: ./own.ts, count: 2, ${node} } }
+clients: { app: { target: db, arrivals: poisson(20/s), operations: { read: 50%, write: 50% } } }
+expect: [ ${expect} ]
+${rest}`;
+
+/** The first node keeps the value, and the other one passes requests on. */
+const register = (write, more = {}) => ({
+  init: (_saved, ctx) => ({ value: ctx.disk.read('value') ?? null }),
+  ...more,
+  on: {
+    request(state, request, ctx) {
+      if (ctx.self !== ctx.members[0]) ctx.send(ctx.members[0], request);
+      else if (request.f === 'read') ctx.ok(request, state.value);
+      else write(state, request, ctx);
+    },
+    done(state, { request }, ctx) {
+      state.value = request.value;
+      ctx.ok(request, request.value);
+    },
+    ...more.on,
+  },
+});
+
+const durable = (_state, request, ctx) => {
+  ctx.disk.write('value', request.value);
+  ctx.disk.sync({ kind: 'done', request });
+};
+const volatile = (state, request, ctx) => {
+  state.value = request.value;
+  ctx.ok(request, request.value);
+};
+const bounds = (stated: string) => `hunt: { exhaustive: { ${stated} } }`;
+const kindsOf = ({ failure }) => failure?.scenario.faults.map(({ action }) => action.kind);
+
+describe('a flaw is found only if the bounds allow what it needs', () => {
+  const expiring = register(
+    (state, request, ctx) => {
+      volatile(state, request, ctx);
+      ctx.setTimer({ kind: 'expire' }, 5_000_000);
+    },
+    { on: { expire: (state) => void Object.assign(state, { value: null }) } },
+  );
+  // The second node applies the two halves of a write in the order of their arrival.
+  const halves = {
+    init: () => ({ value: null }),
+    on: {
+      request(state, request, ctx) {
+        if (request.f === 'read' && ctx.self === 1) return ctx.ok(request, state.value);
+        if (request.f === 'read' || ctx.self === 1) return ctx.fail(request, 'wrong node');
+        ctx.send(1, { kind: 'clear' });
+        ctx.send(1, { kind: 'set', request });
+      },
+      clear: (state) => void Object.assign(state, { value: null }),
+      set: (state, { request }, ctx) => volatile(state, request, ctx),
+    },
+  };
+
+  test.each([
+    ['crashes', register(volatile), ''],
+    ['timeouts', expiring, ''],
+    ['overtakes', halves, ''],
+    ['duplicates', register(volatile), 'network: { duplicate: 1% }'],
+  ])('%s', (bound, model, more) => {
+    const operations = bound === 'duplicates' ? 3 : 2;
+    const within = (count: number) =>
+      searched(scenarioOf('', `${more}\n${bounds(`operations: ${operations}, ${bound}: ${count}`)}`), model);
+    const [search] = within(0).result.searches;
+    expect([search!.finished.at(-1)!.operations, search!.unfinished]).toEqual([operations, []]);
+    const { failure } = within(1);
+    expect(runCase(failure!.scenario, loaded(scenarioOf(), model).models).failures).toMatchObject([
+      { signature: 'linearizable(app)' },
+    ]);
+  });
+
+  test('a model that assumes ordered messages gets no others', () => {
+    const ordered = { ...halves, assumes: () => ({ never: ['message-reordered'] }) };
+    expect(searched(scenarioOf('', bounds('overtakes: unlimited')), ordered).failure).toBeUndefined();
+  });
+});
+
+test('a correct model holds, and the result lists what was finished and what was not', () => {
+  const { result, failure } = searched(scenarioOf(), register(durable));
+  expect(failure).toBeUndefined();
+  const [{ finished, unfinished }] = result.searches;
+  expect(finished).toContainEqual(expect.objectContaining({ operations: 3, timeouts: null }));
+  expect(unfinished).not.toEqual([]);
+  expect(searched(scenarioOf(), register(durable)).result).toEqual(result);
+});
+
+test('a group that never crashes is not crashed', () => {
+  expect(kindsOf(searched(scenarioOf(), register(volatile)))).toContain('crash');
+  const { result, failure } = searched(scenarioOf('never: [crash]'), register(volatile));
+  expect([failure, result.searches[0]!.finished.map(({ crashes }) => crashes)]).toEqual([undefined, [0]]);
+});
+
+test('a message that is ignored at first is delivered later too', () => {
+  const model = {
+    init: () => ({ isOpen: false }),
+    on: {
+      request(_state, _request, ctx) {
+        if (ctx.self === 0) ctx.send(1, { kind: 'knock' });
+        else ctx.after(1_000_000, { kind: 'open' });
+      },
+      open: (state) => void Object.assign(state, { isOpen: true }),
+      knock(state) {
+        if (state.isOpen) throw new Error('nobody is at home');
+      },
+    },
+  };
+  const { failure } = searched(scenarioOf('', bounds('timeouts: 1')), model);
+  expect(failure?.outcome.failures).toMatchObject([{ signature: 'invariant(db): no-exception' }]);
+});
+
+test('an invariant with a memory is checked across a crash', () => {
+  const monitored = (write) =>
+    register(write, {
+      rules: ['keeps'],
+      monitor({ check }) {
+        let hadValue = false;
+        return {
+          after(node, { value }) {
+            hadValue ||= value !== null;
+            return node === 0
+              ? check('keeps', value !== null || !hadValue, () => 'the value is gone')
+              : undefined;
+          },
+        };
+      },
+    });
+  const text = scenarioOf('', bounds('operations: 1, crashes: 1'), 'invariant(db.keeps)');
+  expect(searched(text, monitored(volatile)).failure?.outcome.failures).toMatchObject([
+    { signature: 'invariant(db): keeps' },
+  ]);
+  expect(searched(text, monitored(durable)).result.searches).toMatchObject([
+    { expectations: ['invariant(db)', 'invariant(db.keeps)'], finished: [{ crashes: 1 }] },
+  ]);
+});
+
+test.each(['wallClock', 'monotonicClock'])('%s may give ids, and is said not to vary', (clock) => {
+  const model = {
+    init: () => ({}),
+    on: { request: (_state, request, ctx) => ctx.ok(request, `${ctx.self} ${ctx[clock]()}`) },
+  };
+  const text = scenarioOf('never: [crash]', '', 'unique-ids(app)').replace(
+    'read: 50%, write: 50%',
+    'generate: 100%',
+  );
+  const { result, failure } = searched(text, model);
+  expect([failure, result.fixed]).toEqual([undefined, expect.arrayContaining(['clocks'])]);
+});
+
+describe('there is no search, and one line says why', () => {
+  class Hidden {
+    #value = null;
+    value() {
+      return this.#value;
+    }
+  }
+  // A write waits longer than any timer that it has set, so the order of the two timers is certain.
+  const waiting = register(
+    (_state, request, ctx) => {
+      ctx.after(1_000_000, { kind: 'apply', request });
+      ctx.after(2_000_000, { kind: 'confirm', request });
+    },
+    {
+      on: {
+        apply: (state, { request }) => void Object.assign(state, { value: request.value }),
+        confirm: (_state, { request }, ctx) => ctx.ok(request, request.value),
+      },
+    },
+  );
+  function* sleeping(_state, request, ctx) {
+    yield* ctx.sleep(1);
+    ctx.ok(request, null);
+  }
+
+  test.each([
+    ['db has processes', { init: () => ({}), on: { request: sleeping } }],
+    ['db uses ctx.connect', register((_state, _request, ctx) => ctx.connect(1))],
+    ['db depends on elapsed time', register(durable, { assumes: () => ({ clockDriftMax: 0.01 }) })],
+    ['seems to depend on elapsed time', waiting],
+    ['holds a Hidden', register(durable, { init: () => ({ value: null, hidden: new Hidden() }) })],
+    ['give db different states', register(durable, { init: () => ({ value: null, closure: () => 1 }) })],
+  ])('%s', (why, model) => {
+    expect(searched(scenarioOf('never: [crash]'), model)).toEqual({
+      result: { searches: [], obstacle: expect.stringContaining(why) },
+    });
+  });
+});
+
+test.each(['unsynced-promise', 'stale-promise'])('the flaw %s of CASPaxos is found', (bug) => {
+  const text = scenarioOf(`params: { bug: ${bug} }`)
+    .replace('count: 2', 'count: 3')
+    .replace('read: 50%, write: 50%', 'cas: 100%');
+  expect(searched(text, caspaxos, { work: 2_000_000 }).failure?.outcome.failures).toMatchObject([
+    { signature: 'linearizable(app)' },
+  ]);
+});
