@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# foretell hunt --exhaustive finishes these bounds in about a minute. The first election takes two timeouts, because a
+# foretell hunt --exhaustive finishes these bounds within two minutes. The first election takes two timeouts, because a
 # node that has just started refuses its vote until its own timer has fired.
 name: Raft, in every order
 question: Does Raft stay correct in every order of the events of an election, an operation and a crash?

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# foretell hunt --exhaustive finishes these bounds in about a minute.
+# foretell hunt --exhaustive finishes these bounds within two minutes.
 name: A leader with followers, in every order
 question: Is a store with a leader linearizable in every order of the events of two operations?
 duration: 3s

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# foretell hunt --exhaustive finishes these bounds in about a minute.
+# foretell hunt --exhaustive finishes these bounds within two minutes.
 name: Quorums, in every order
 question: Does a client of a leaderless store read its own write in every order of the events of two operations?
 duration: 3s

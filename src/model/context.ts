@@ -45,11 +45,11 @@ import type { StructuredSpec } from './structured.js';
  * write is durable only when a sync that started after it has completed. A crash may lose or tear unsynced writes.
  */
 export interface Disk<M extends Message> {
-  /** Replaces the value `name`. */
+  /** Replaces the value `name` with a copy of this one. */
   write(name: string, value: unknown): void;
   /** Returns the value `name`, or `undefined`. After a crash, this is the version that survived. */
   read(name: string): unknown;
-  /** Adds one record at the end of the log `name`. */
+  /** Adds a copy of one record at the end of the log `name`. */
   append(name: string, record: unknown): void;
   /** Cuts the log `name` to its first `length` records. */
   truncate(name: string, length: number): void;

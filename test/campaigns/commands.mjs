@@ -23,6 +23,7 @@ export const CAMPAIGNS = {
   episodes: [BUILD, `${FULL} test/campaigns/episodes`],
   errata: [BUILD, 'node test/zoo/errata.mjs'],
   established: [BUILD, `${FULL} test/campaigns/metamorphic/established`],
+  exhaustive: [BUILD, `${FULL} test/experiment/hunt/exhaustive`],
   facts: [BUILD, `${FULL} test/campaigns/facts`],
   fencing: [BUILD, hunt('coordination/fencing-hunt.yaml')],
   'full-size': [BUILD, `${FULL} test/campaigns/full-size`],
@@ -51,4 +52,5 @@ export const CAMPAIGNS = {
   tutorials: [BUILD, `${FULL} test/campaigns/tutorials`],
   verdicts: [BUILD, `${FULL} test/campaigns/verdicts`],
   zoo: [BUILD, ZOO],
+  'zoo-exhaustive': [BUILD, 'node test/zoo/exhaustive.mjs'],
 };

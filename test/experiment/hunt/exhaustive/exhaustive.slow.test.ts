@@ -204,3 +204,30 @@ test.each(['unsynced-promise', 'stale-promise'])('the flaw %s of CASPaxos is fou
     { signature: 'linearizable(app)' },
   ]);
 });
+
+test('a crash loses a change that a model has made to an object after writing it', () => {
+  const model = {
+    init: (_saved, ctx) => ({ values: ctx.disk.read('values') ?? {} }),
+    on: {
+      request({ values }, request, ctx) {
+        if (request.f === 'read') return ctx.ok(request, values[request.key] ?? null);
+        const isFirst = Object.keys(values).length === 0;
+        values[request.key] = request.value;
+        if (isFirst) ctx.disk.write('values', values);
+        ctx.disk.sync({ kind: 'done', request });
+      },
+      done: (_state, { request }, ctx) => ctx.ok(request, request.value),
+    },
+  };
+  const schedule = ['write, value: 1', 'write, value: 2', 'read'].map(
+    (each, i) => `{ at: ${10 * i + 1}ms, f: ${each}, key: 0 }`,
+  );
+  const text = `
+duration: 1s
+nodes: { db: { model: ./own.ts } }
+clients: { app: { target: db, schedule: [ ${schedule} ] } }
+faults: [ { at: 15ms, for: 1ms, crash: db/1 } ]
+expect: [ linearizable(app) ]`;
+  const { scenario, models } = loaded(text, model);
+  expect(runCase(scenario, models).failures).toMatchObject([{ signature: 'linearizable(app)' }]);
+});
