@@ -4,7 +4,7 @@
  */
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-const LONGEST = /\/test\/(corpus|determinism|docs|every-scenario|host\/(mcp|page)|packaging)\//;
+const LONGEST = /\/test\/(corpus|determinism|docs|every-scenario|host\/(mcp|page)|packaging|sim\/compiled)\//;
 
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

@@ -237,15 +237,15 @@ export async function runHunt(
   };
 }
 
-/** Shows the progress of the search, and lets signals through. Only `--exhaustive` gives it a time limit. */
+/** Shows the progress of the search, and lets signals through. It has a time limit of its own, as long as that of the seeds. */
 async function exhaustWith(
   runner: Runner,
   steps: ReturnType<typeof exhaust>,
   file: string,
-  { exhaustive, for: limitMs = Infinity }: HuntRequest,
+  { for: limitMs = Infinity }: HuntRequest,
 ): Promise<Hunted> {
   const progress = runner.progress({ label: `${file}: exhaustive search`, runs: undefined });
-  const endsAt = performance.now() + (exhaustive ? limitMs : Infinity);
+  const endsAt = performance.now() + limitMs;
   for (let step = steps.next(false); ; step = steps.next(runner.stopped || performance.now() >= endsAt)) {
     if (step.done) {
       progress.end();
