@@ -254,5 +254,7 @@ export interface Hunting {
   /** Conditions that some seed must reach, such as `db: a snapshot is installed during partition`. */
   readonly sometimes: readonly string[];
   /** The bounds of the exhaustive search, if the file states them. */
-  readonly exhaustive?: Readonly<Record<'operations' | 'crashes' | 'timeouts' | 'duplicates' | 'overtakes', number>>;
+  readonly exhaustive?: Readonly<
+    Record<'operations' | 'crashes' | 'timeouts' | 'duplicates' | 'overtakes', number>
+  >;
 }

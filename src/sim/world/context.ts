@@ -4,9 +4,9 @@
  * Each call becomes a message, an event or a record in the world. One object per node, created once.
  */
 
-import { deepCopy } from '../../kernel/deep-copy.js';
 import { reportVersion } from '../../analysis/history/version-order.js';
 import { IN_CHARGE } from '../../analysis/results/roles.js';
+import { deepCopy } from '../../kernel/deep-copy.js';
 import { drawFrom, hashOf } from '../../kernel/hash.js';
 import type { Json } from '../../kernel/json.js';
 import type { Stream } from '../../kernel/random.js';

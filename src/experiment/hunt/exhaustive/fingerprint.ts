@@ -17,7 +17,19 @@ export interface Hashed {
 /** 53 of the bits, as a key of a `Map`. */
 export const keyOf = ({ low, high }: Hashed): number => (low >>> 0) + (high >>> 11) * 2 ** 32;
 
-const TAG = { undefined: 1, null: 2, false: 3, true: 4, integer: 5, float: 6, text: 7, list: 8, end: 9, cycle: 10, shared: 11 };
+const TAG = {
+  undefined: 1,
+  null: 2,
+  false: 3,
+  true: 4,
+  integer: 5,
+  float: 6,
+  text: 7,
+  list: 8,
+  end: 9,
+  cycle: 10,
+  shared: 11,
+};
 const FLOAT = new Float64Array(1);
 const WORDS = new Int32Array(FLOAT.buffer);
 
@@ -67,7 +79,8 @@ export class Fingerprints {
     else if (value === undefined) this.word(TAG.undefined);
     else if (value === null) this.word(TAG.null);
     else if (typeof value === 'boolean') this.word(value ? TAG.true : TAG.false);
-    else if (typeof value === 'function') this.tagged(TAG.shared, this.shared.get(value) ?? this.share(value));
+    else if (typeof value === 'function')
+      this.tagged(TAG.shared, this.shared.get(value) ?? this.share(value));
     else if (typeof value === 'object') this.addObject(value);
     else this.addText(`${typeof value} ${String(value)}`);
   }
@@ -126,7 +139,10 @@ export class Fingerprints {
   }
 }
 
-const hashText = (text: string): Hashed => ({ low: hashOf(text) | 0, high: hashOf(`${text.length} ${text}`) });
+const hashText = (text: string): Hashed => ({
+  low: hashOf(text) | 0,
+  high: hashOf(`${text.length} ${text}`),
+});
 
 /** Other built-in classes keep their contents where no program can list them. */
 const TRANSPARENT = /^(Object|Map|Set|Date|RegExp|\w+\d+Array)$/;

@@ -63,13 +63,18 @@ export class Histories {
     if (event.source !== 'client' && replies.length === 0) return history;
     return history.next.getOrInsertComputed(transition, () => {
       const operations = [...history.operations];
-      const after = operations.flatMap(({ request, reply }) => (reply ? request.id : [])).sort((a, b) => a - b);
-      if (event.source === 'client') operations.push({ node: event.node, request: event.message as Request, after, reply: undefined });
+      const after = operations
+        .flatMap(({ request, reply }) => (reply ? request.id : []))
+        .sort((a, b) => a - b);
+      if (event.source === 'client')
+        operations.push({ node: event.node, request: event.message as Request, after, reply: undefined });
       for (const { id, status, value, tokens } of replies) {
         const i = operations.findIndex(({ request, reply }) => request.id === id && reply === undefined);
         if (i >= 0) operations[i] = { ...operations[i]!, reply: { status, value, tokens } };
       }
-      return this.interned(operations.sort((a, b) => a.after.length - b.after.length || a.request.id - b.request.id));
+      return this.interned(
+        operations.sort((a, b) => a.after.length - b.after.length || a.request.id - b.request.id),
+      );
     });
   }
 
@@ -80,10 +85,15 @@ export class Histories {
     history.requests ??= clients.flatMap((group, index) =>
       world.groups.get(group.target)!.members.flatMap((node, place) => {
         const first = index * SESSIONS_MAX;
-        const id = node + 1 + this.transitions.starts.length * operations.filter((each) => each.node === node).length;
-        const all = group.schedule ? listed(group, operations, first, place + 1) : generated(group, operations, first, id, this.system);
+        const id =
+          node + 1 + this.transitions.starts.length * operations.filter((each) => each.node === node).length;
+        const all = group.schedule
+          ? listed(group, operations, first, place + 1)
+          : generated(group, operations, first, id, this.system);
         const senders = world.groups.get(group.name)!.members;
-        return all.map((each) => this.transitions.event(node, 'client', requestOf(each, operations, senders)));
+        return all.map((each) =>
+          this.transitions.event(node, 'client', requestOf(each, operations, senders)),
+        );
       }),
     );
     return history.requests;
@@ -126,7 +136,15 @@ export class Histories {
       complete(after);
       const recorder = recorders[groupIndexOf(request)]!;
       const number = recorder.invoke(request.session, request, positions.next, positions.next);
-      const end = () => recorder.complete(number, reportedOf(reply!.status), reply!.value, positions.next, undefined, undefined);
+      const end = () =>
+        recorder.complete(
+          number,
+          reportedOf(reply!.status),
+          reply!.value,
+          positions.next,
+          undefined,
+          undefined,
+        );
       if (reply) open.set(request.id, end);
     }
     complete([...open.keys()]);
@@ -156,8 +174,16 @@ const isIdle = (session: number, past: readonly Begun[]): boolean =>
   past.every(({ request, reply }) => request.session !== session || (reply && reply.status !== 'unknown'));
 
 /** Each kind of operation on one key, by each idle client and by a new one. A `cas` expects `null`, or a value that a client has seen. */
-function generated(group: ClientGroup, past: readonly Begun[], first: number, id: number, { world, key }: System): Planned[] {
-  const used = new Set(past.map(({ request }) => request.session).filter((each) => each > first && each < first + SESSIONS_MAX));
+function generated(
+  group: ClientGroup,
+  past: readonly Begun[],
+  first: number,
+  id: number,
+  { world, key }: System,
+): Planned[] {
+  const used = new Set(
+    past.map(({ request }) => request.session).filter((each) => each > first && each < first + SESSIONS_MAX),
+  );
   const sessions = [...used.values().filter((each) => isIdle(each, past)), first + id];
   const seen = past.flatMap(({ request: { f, value }, reply }) =>
     reply?.status !== 'ok' ? [] : [f === 'cas' ? (value as Json[])[1]! : (value ?? reply.value)],
@@ -169,14 +195,31 @@ function generated(group: ClientGroup, past: readonly Begun[], first: number, id
     'seen and new': [...new Set([null, ...seen])].map((expected) => [expected, id]),
   };
   return group.operations.flatMap(({ f, weight }) =>
-    (weight > 0 ? values[valueKindOf(f, world.kinds)] : []).flatMap((value) => sessions.map((session) => ({ id, session, f, key, value }))),
+    (weight > 0 ? values[valueKindOf(f, world.kinds)] : []).flatMap((value) =>
+      sessions.map((session) => ({ id, session, f, key, value })),
+    ),
   );
 }
 
 /** The next operation of each idle client of a schedule. Its times do not count. */
-const listed = ({ schedule }: ClientGroup, past: readonly Begun[], first: number, receiver: number): Planned[] =>
+const listed = (
+  { schedule }: ClientGroup,
+  past: readonly Begun[],
+  first: number,
+  receiver: number,
+): Planned[] =>
   schedule!
-    .map(({ client, f, key, value, to }, i) => ({ id: first + i + 1, session: first + client, f, key, value, to: to[0] }))
+    .map(({ client, f, key, value, to }, i) => ({
+      id: first + i + 1,
+      session: first + client,
+      f,
+      key,
+      value,
+      to: to[0],
+    }))
     .filter(({ id }) => past.every(({ request }) => request.id !== id))
-    .filter(({ session }, i, left) => isIdle(session, past) && left.findIndex((each) => each.session === session) === i)
+    .filter(
+      ({ session }, i, left) =>
+        isIdle(session, past) && left.findIndex((each) => each.session === session) === i,
+    )
     .flatMap(({ to = receiver, ...planned }) => (to === receiver ? planned : []));

@@ -5,7 +5,7 @@ import type { Duration } from '../../../kernel/time.js';
 import type { Message, NodeId, Reply } from '../../../model/message.js';
 import { handlerOf } from '../../../sim/world/handlers.js';
 import type { Node } from '../../../sim/world/node.js';
-import { type SearchContext, contextOf } from './context.js';
+import { contextOf, type SearchContext } from './context.js';
 import { PlainDisk } from './disk.js';
 import { Unsearchable } from './unsearchable.js';
 
@@ -111,7 +111,8 @@ export class Machine {
   private handle(message: Message): void {
     const { group } = this.habitat.node;
     const handler = handlerOf(group, message.kind);
-    if (handler === undefined) throw new Error(`${group.model!.name} handles no messages of kind ${message.kind}`);
+    if (handler === undefined)
+      throw new Error(`${group.model!.name} handles no messages of kind ${message.kind}`);
     if (handler.run(this.state, message, this.ctx as never) !== undefined)
       throw new Unsearchable(`${group.name} has processes`);
   }

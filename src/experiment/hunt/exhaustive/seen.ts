@@ -16,7 +16,8 @@ export class Seen {
   private grow(): void {
     const { words } = this;
     this.words = new Int32Array(2 * words.length);
-    for (let i = 0; i < words.length; i += 2) if (words[i + 1] !== 0) insert(this.words, words[i]!, words[i + 1]!);
+    for (let i = 0; i < words.length; i += 2)
+      if (words[i + 1] !== 0) insert(this.words, words[i]!, words[i + 1]!);
   }
 }
 

@@ -1,9 +1,9 @@
 /** Removes the steps that a violation does not need from its path, which a depth-first search makes long. */
 
-import { QUICK } from './transitions.js';
 import { violatesInvariant } from './invariants.js';
 import type { Subject } from './search.js';
 import { type Bounds, pathTo, Space, type State, type Step, type Tables, UNREDUCED } from './space.js';
+import { QUICK } from './transitions.js';
 
 export function shortened(found: State, tables: Tables, subject: Subject, bounds: Bounds): readonly Step[] {
   const space = new Space(tables, { ...bounds, overtakes: Infinity }, UNREDUCED);
@@ -15,7 +15,8 @@ export function shortened(found: State, tables: Tables, subject: Subject, bounds
     let state = space.first();
     for (const { transition, isCopy } of steps) {
       const { duplicates } = state;
-      const isSame = (each: State) => each.transition!.event === transition.event && each.duplicates > duplicates === isCopy;
+      const isSame = (each: State) =>
+        each.transition!.event === transition.event && each.duplicates > duplicates === isCopy;
       state = space.successors(state).find(isSame) ?? state;
       if (state.parent !== undefined && violates(state)) return pathTo(state);
     }
@@ -23,7 +24,7 @@ export function shortened(found: State, tables: Tables, subject: Subject, bounds
   }
 
   let path = pathTo(found);
-  for (let length = Infinity; path.length < length; ) {
+  for (let length = Infinity; path.length < length;) {
     length = path.length;
     for (let i = length - 1; i >= 0; i--) if (i < path.length) path = follow(path.toSpliced(i, 1)) ?? path;
   }

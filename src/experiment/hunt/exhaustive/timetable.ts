@@ -39,7 +39,12 @@ export const PACES: readonly Pace[] = [
   { latency: MICROSECOND, gap: MICROSECOND / 10, isTotal: true },
 ];
 
-export function scenarioOf(tables: Tables, path: readonly Step[], pace: Pace, seed: string): Scenario | undefined {
+export function scenarioOf(
+  tables: Tables,
+  path: readonly Step[],
+  pace: Pace,
+  seed: string,
+): Scenario | undefined {
   const { system, transitions } = tables;
   const timetable = new Timetable(system, pace, seed, transitions.habitats[0]!.clocks);
   const starts = transitions.starts.map((transition) => ({ transition, isCopy: false }));
@@ -84,8 +89,17 @@ class Timetable {
     const posted = isCopy ? this.onTheirWay.get(event)?.[0] : this.onTheirWay.get(event)?.shift();
     const input = inputOf(from, event, posted?.message);
     const awaited = input.kind === 'awaited' ? machine.awaited[input.index] : undefined;
-    if (event.source === 'network' ? !posted : input.kind === 'awaited' && awaited?.message.kind !== event.message!.kind) return false;
-    const at = awaited ? this.whenAwaited(awaited, event.node) : posted ? this.arrival(posted, event.node) : this.whenCaused(transition);
+    if (
+      event.source === 'network'
+        ? !posted
+        : input.kind === 'awaited' && awaited?.message.kind !== event.message!.kind
+    )
+      return false;
+    const at = awaited
+      ? this.whenAwaited(awaited, event.node)
+      : posted
+        ? this.arrival(posted, event.node)
+        : this.whenCaused(transition);
     if (at === undefined) return false;
     this.times[event.node]!.push(at);
     this.last = Math.max(this.last, at);
@@ -99,14 +113,26 @@ class Timetable {
     }
     for (const each of machine.awaited)
       if (!this.arisen.has(each))
-        this.arisen.set(each, { at, posted: each.source === 'message' ? this.post(event.node, event.node, each.message, at) : undefined });
+        this.arisen.set(each, {
+          at,
+          posted: each.source === 'message' ? this.post(event.node, event.node, each.message, at) : undefined,
+        });
     return true;
   }
 
   private post(from: NodeId, to: NodeId, message: Message, at: Instant): Posted {
     const [sender, receiver] = [from, to].map((id) => this.world.nodes[id]!.name) as [string, string];
     const channel = channelOf(sender, receiver, message);
-    this.messages.push({ from: sender, to: receiver, receiver: to, message, channel, at, until: LOST, copyUntil: undefined });
+    this.messages.push({
+      from: sender,
+      to: receiver,
+      receiver: to,
+      message,
+      channel,
+      at,
+      until: LOST,
+      copyUntil: undefined,
+    });
     return this.messages.at(-1)!;
   }
 
@@ -137,10 +163,17 @@ class Timetable {
   private syncEnd(since: Instant, node: NodeId, notBefore: Instant = this.previous(node)): Instant {
     const { name, disk } = this.world.nodes[node]!;
     const begins = Math.max(since, this.syncedAt[node]!);
-    const usual = disk.settings.sync.kind === 'constant' && !this.pace.isTotal ? disk.settings.sync.value : undefined;
+    const usual =
+      disk.settings.sync.kind === 'constant' && !this.pace.isTotal ? disk.settings.sync.value : undefined;
     const isUsual = usual !== undefined && begins + usual > notBefore;
     const value = isUsual ? usual : Math.max(begins, notBefore) + this.pace.gap - begins;
-    const slow = { kind: 'disk', nodes: nodeNamed(name), sync: { kind: 'constant', value }, full: false, corrupt: 0 } as const;
+    const slow = {
+      kind: 'disk',
+      nodes: nodeNamed(name),
+      sync: { kind: 'constant', value },
+      full: false,
+      corrupt: 0,
+    } as const;
     if (!isUsual) this.faults.push(faultBetween(since, since + 1, slow));
     this.syncedAt[node] = begins + value;
     return begins + value;
@@ -165,7 +198,14 @@ class Timetable {
     this.postpone(node, at + gap);
     this.syncedAt[node] = 0;
     const disk = kept === 0 ? 'lose' : 'tear';
-    this.faults.push(faultBetween(at, at + gap, { kind: 'crash', nodes: nodeNamed(name), disk, ...(downMax < Infinity && { downMax }) }));
+    this.faults.push(
+      faultBetween(at, at + gap, {
+        kind: 'crash',
+        nodes: nodeNamed(name),
+        disk,
+        ...(downMax < Infinity && { downMax }),
+      }),
+    );
     return at + gap;
   }
 
@@ -182,20 +222,45 @@ class Timetable {
     for (const node of this.machines.keys()) this.postpone(node, this.previous(node));
     const clients = scenario.clients.map((group, i) => {
       const sessions = [...new Set(this.schedules[i]!.map(({ client }) => client))];
-      const schedule = this.schedules[i]!.map((each) => ({ ...each, client: sessions.indexOf(each.client) + 1 }));
+      const schedule = this.schedules[i]!.map((each) => ({
+        ...each,
+        client: sessions.indexOf(each.client) + 1,
+      }));
       const count = Math.max(1, sessions.length);
       const plain = { ...group, ...POLICY_DEFAULTS, timeout: 2 * duration, count, from: 0, until: duration };
-      return schedule.length === 0 ? { ...plain, maxOperations: 0 } : scheduled({ ...plain, maxOperations: Infinity }, schedule);
+      return schedule.length === 0
+        ? { ...plain, maxOperations: 0 }
+        : scheduled({ ...plain, maxOperations: Infinity }, schedule);
     });
-    const base = { ...withPlainNetwork(scenario, latency), seed: this.seed, duration, clients, faults: this.faults };
+    const base = {
+      ...withPlainNetwork(scenario, latency),
+      seed: this.seed,
+      duration,
+      clients,
+      faults: this.faults,
+    };
     const withFates = (messages: readonly Posted[]) => {
       // A message is harmless if it arrives after the last step of its receiver.
       const fates = messages.map((each) =>
         each.until !== LOST
           ? each
-          : { ...each, until: each.at + (each.from === each.to ? 0 : latency) > this.previous(each.receiver) ? undefined : isLossy && each.from !== each.to ? LOST : duration },
+          : {
+              ...each,
+              until:
+                each.at + (each.from === each.to ? 0 : latency) > this.previous(each.receiver)
+                  ? undefined
+                  : isLossy && each.from !== each.to
+                    ? LOST
+                    : duration,
+            },
       );
-      return withMessageFaults({ scenario: base, messages: fates, isOrdered: false, isLossy, pins: undefined });
+      return withMessageFaults({
+        scenario: base,
+        messages: fates,
+        isOrdered: false,
+        isLossy,
+        pins: undefined,
+      });
     };
     this.addUnplanned(withFates(this.messages));
     return withFates(this.messages.toSorted((a, b) => a.at - b.at));
@@ -207,7 +272,9 @@ class Timetable {
       const blocks = (from: NodeId, to: NodeId, message?: Message) => {
         const isStray = message && this.times[to] && this.times[from]?.includes(kernel.now) === false;
         if (!isStray || kernel.now + this.pace.latency > this.previous(to)) return false;
-        const isReleased = this.messages.some(({ until, copyUntil }) => until === kernel.now || copyUntil === kernel.now);
+        const isReleased = this.messages.some(
+          ({ until, copyUntil }) => until === kernel.now || copyUntil === kernel.now,
+        );
         if (!isReleased) this.post(from, to, message, kernel.now);
         return !isReleased;
       };

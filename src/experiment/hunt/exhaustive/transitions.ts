@@ -110,12 +110,25 @@ export class Transitions {
     const { node } = event;
     const live = this.live[node];
     const machine = live !== undefined && live.at === from ? live.machine : this.returnTo(node, from);
-    const transition = { from, event, to: from!, sent: NOTHING, replies: NOTHING, hasThrown: false, usedBy: undefined };
+    const transition = {
+      from,
+      event,
+      to: from!,
+      sent: NOTHING,
+      replies: NOTHING,
+      hasThrown: false,
+      usedBy: undefined,
+    };
     this.live[node] = undefined;
     try {
       const { sent, replies } = this.apply(machine, transition);
       const events = sent.map(({ to, message }) => this.event(to, 'network', message, node));
-      Object.assign(transition, { to: this.localOf(machine, transition) }, sent.length > 0 && { sent: events }, replies.length > 0 && { replies });
+      Object.assign(
+        transition,
+        { to: this.localOf(machine, transition) },
+        sent.length > 0 && { sent: events },
+        replies.length > 0 && { replies },
+      );
       this.live[node] = { machine, at: transition.to };
     } catch (error) {
       if (error === CLOCK_READ || error instanceof Unsearchable || from === undefined) throw error;
@@ -142,8 +155,17 @@ export class Transitions {
   private hash({ habitat, state, persisted, disk, awaited, monotonic, wall }: Machine) {
     const visible = this.prints.of(habitat.node.id, state);
     const isTimed = habitat.clocks !== 'unread';
-    const events = awaited.map(({ source, name, message, writes, delay }) => [source, name, message, writes, isTimed && source === 'timer' ? delay : delay === 0]);
-    return { visible, whole: this.prints.of(visible, persisted, disk.durable, disk.unsynced, events, monotonic, wall) };
+    const events = awaited.map(({ source, name, message, writes, delay }) => [
+      source,
+      name,
+      message,
+      writes,
+      isTimed && source === 'timer' ? delay : delay === 0,
+    ]);
+    return {
+      visible,
+      whole: this.prints.of(visible, persisted, disk.durable, disk.unsynced, events, monotonic, wall),
+    };
   }
 
   private localOf(machine: Machine, origin: Transition): Local {
@@ -153,7 +175,17 @@ export class Transitions {
       const own = this.ownEventsOf(machine);
       const [next] = QUICK.flatMap((kind) => own.keys().find(({ source }) => source === kind) ?? []);
       const isRecovering = group.model!.isRecovering?.(machine.state) === true;
-      return { low: whole.low, high: whole.high, node: id, visible, isRecovering, own, next, transitions: new Map(), origin };
+      return {
+        low: whole.low,
+        high: whole.high,
+        node: id,
+        visible,
+        isRecovering,
+        own,
+        next,
+        transitions: new Map(),
+        origin,
+      };
     });
   }
 
@@ -162,7 +194,8 @@ export class Transitions {
     const own = new Map<Event, Input>();
     for (const [index, each] of machine.awaited.entries()) {
       const source = each.source === 'timer' && each.delay === 0 ? 'message' : each.source;
-      if (machine.isDue(each, index)) own.set(this.event(id, source, each.message), { kind: 'awaited', index });
+      if (machine.isDue(each, index))
+        own.set(this.event(id, source, each.message), { kind: 'awaited', index });
     }
     const keptMax = disk.settings.onCrash === 'tear' ? machine.disk.unsynced.length : 0;
     for (let kept = 0; kept <= keptMax; kept++)
