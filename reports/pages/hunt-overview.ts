@@ -103,7 +103,10 @@ function coverageRemarks(result: HuntResult): Remark[] {
 }
 
 function totalText(result: HuntResult): string {
-  if (result.seeds.requested === 0) return `The exhaustive search found no failure${scopeText(result)}.`;
+  if (result.seeds.requested === 0)
+    return result.verdict === 'pass'
+      ? `The exhaustive search found no failure${scopeText(result)}.`
+      : 'The exhaustive search could not check everything.';
   if (result.verdict === 'pass')
     return `The hunt found no failure in ${seedsText(result)} with ${formatCount(result.operations, 'operation')}${scopeText(result)}.`;
   const [first] = result.inconclusive;

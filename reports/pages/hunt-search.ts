@@ -16,7 +16,7 @@ export function searchRemarks(result: ExhaustiveResult | undefined): Remark[] {
   if (result === undefined || result.seed !== undefined) return [];
   const { searches, fixed = [], obstacle } = result;
   if (obstacle !== undefined)
-    return [remark('Search', `There was no exhaustive search, because ${obstacle}.`)];
+    return [remark('Search', `The exhaustive search does not apply, because ${obstacle}.`)];
   const texts = searches.map(searchText);
   if (fixed.length > 0 && searches.some(({ finished }) => finished.length > 0))
     texts.push(`The search did not vary ${listed(fixed, Infinity)}.`);
@@ -25,7 +25,10 @@ export function searchRemarks(result: ExhaustiveResult | undefined): Remark[] {
 
 function searchText({ expectations, finished, unfinished: [next] }: Search): string {
   const names = listed(expectations, Infinity);
+  // Beside larger cases, a single operation is not worth a mention.
+  const least = Math.min(2, Math.max(...finished.map(({ operations }) => operations)));
   const largest = finished
+    .filter(({ operations }) => operations >= least)
     .toSorted((a, b) => b.operations - a.operations || b.states - a.states)
     .slice(0, FINISHED_MAX);
   const covered = largest.map((each) => `all ${statesText(each.states)} with ${boundsText(each)}`);

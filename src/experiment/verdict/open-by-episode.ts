@@ -7,11 +7,12 @@ type Run = Pick<RunSummary, 'evaluations' | 'implied'>;
 
 /** @param index that of an expectation */
 export function isOpenByEpisode(
-  { timing, plan }: PlannedScenario,
+  { timing, faults }: PlannedScenario,
   runs: readonly Run[],
   index: number,
 ): boolean {
-  if (timing?.isContinued !== true || plan?.forced !== undefined) return false;
+  // A fault may bring an episode about, as a crash does the removal of its node.
+  if (timing?.isContinued !== true || faults.length > 0) return false;
   const missing = runs.filter(({ evaluations }) => evaluations[index]!.verdict === 'fail');
   const having = Map.groupBy(
     runs.flatMap(

@@ -191,14 +191,6 @@ export class SearchContext {
     });
   }
 
-  timeLeft(): Duration {
-    return Infinity;
-  }
-
-  isAwaited(): boolean {
-    return true;
-  }
-
   meter(): object {
     return RECORDER;
   }

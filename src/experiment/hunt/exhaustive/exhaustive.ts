@@ -9,6 +9,7 @@ import { searchSeed } from '../../../analysis/results/search-seed.js';
 import { sumOf } from '../../../kernel/collect.js';
 import { contradictionsIn } from '../../../scenario/never.js';
 import type { Hunting, Scenario } from '../../../scenario/scenario.js';
+import { messageName } from '../../../sim/faults/message-names.js';
 import type { Models } from '../../run/simulate.js';
 import { type CaseOutcome, runCase } from '../case.js';
 import { boundsUpTo, frontierOf, growingBounds, maximal } from './growth.js';
@@ -17,7 +18,7 @@ import { checkedInvariants } from './invariants.js';
 import { CLOCK_READ, type Clocks } from './machine.js';
 import { Search, type Subject } from './search.js';
 import { shortened } from './shorten.js';
-import type { Bounds, State, Tables } from './space.js';
+import type { Bounds, State, Step, Tables } from './space.js';
 import { habitatsIn, type System, systemOf } from './system.js';
 import { PACES, scenarioOf } from './timetable.js';
 import { Transitions } from './transitions.js';
@@ -58,6 +59,9 @@ const UNLIMITED: Bounds = {
 
 const orNull = (bound: number): number | null => (bound < Infinity ? bound : null);
 
+/** Begins the search again, with replies that may be lost. */
+const SECOND_REPLY = Symbol('an operation has two replies');
+
 class Unconfirmed extends Unsearchable {}
 
 /** Yields the number of states so far, and ends early if it is resumed with true. */
@@ -68,12 +72,14 @@ export function* searchExhaustively(
   options: ExhaustiveOptions,
 ): Generator<number, Searched, boolean | undefined> {
   let system: System | undefined;
+  let losesReplies = false;
   for (let clocks: Clocks = 'unread'; ;)
     try {
       system ??= systemOf(scenario, models, hunting);
-      return yield* new Campaign(system, clocks, hunting, options).run();
+      return yield* new Campaign(system, { clocks, losesReplies }, hunting, options).run();
     } catch (error) {
       if (error === CLOCK_READ) clocks = 'timers';
+      else if (error === SECOND_REPLY) losesReplies = true;
       // The monotonic clock may serve as an id.
       else if (error instanceof Unconfirmed && clocks === 'timers') clocks = 'counting';
       else if (error instanceof Unsearchable)
@@ -108,11 +114,11 @@ class Campaign {
   private readonly all: readonly Bounds[];
   private readonly series: readonly Series[];
   private readonly revived: Set<string> | undefined;
-  private unconfirmed = 0;
+  private readonly unconfirmed: (readonly Step[])[] = [];
 
   constructor(
     system: System,
-    private readonly clocks: Clocks,
+    { clocks, losesReplies }: { readonly clocks: Clocks; readonly losesReplies: boolean },
     private readonly hunting: Hunting,
     private readonly options: ExhaustiveOptions,
   ) {
@@ -121,6 +127,7 @@ class Campaign {
       system,
       transitions,
       histories: new Histories(system, transitions),
+      losesReplies,
       checkedRules: new Set(),
     };
     this.all = hunting.exhaustive
@@ -145,12 +152,13 @@ class Campaign {
       const before = this.workOf(own.search);
       const failure = this.takeTurn(own.search, before + TURN);
       if (failure) return { result: { ...this.result(), seed: failure.scenario.seed }, failure };
+      if (this.tables.histories.hasSecondReply && !this.tables.losesReplies) throw SECOND_REPLY;
       own.spent += this.workOf(own.search) - before;
       spent += this.workOf(own.search) - before;
       if (own.search.isDone) this.finish(series, own.search);
       if (yield this.series.reduce((sum, each) => sum + each.visited + statesIn(each), 0)) break;
     }
-    if (this.unconfirmed > 0) this.giveUp();
+    if (this.unconfirmed.length > 0) this.giveUp();
     return { result: this.result() };
   }
 
@@ -167,14 +175,18 @@ class Campaign {
       const violating = search.advance();
       const failure = violating && this.confirmed(violating, search);
       if (failure) return failure;
-      if (violating && ++this.unconfirmed === UNCONFIRMED_MAX) this.giveUp();
+      if (this.unconfirmed.length === UNCONFIRMED_MAX) this.giveUp();
     }
     return undefined;
   }
 
   private giveUp(): never {
+    const steps = this.unconfirmed[0]!.map(({ transition: { event } }) => {
+      const what = event.message === undefined ? 'crashes' : `gets ${messageName(event.message)}`;
+      return `${this.tables.system.world.nodes[event.node]!.name} ${what}`;
+    });
     throw new Unconfirmed(
-      'the model seems to depend on elapsed time or on chance: an order of events violates it that no run could repeat',
+      `the model seems to depend on elapsed time or on chance. These events lead to a violation, but no run could repeat them: ${steps.join(', ')}`,
     );
   }
 
@@ -191,6 +203,7 @@ class Campaign {
         const outcome = runCase({ ...scenario, expect }, this.tables.system.models);
         if (outcome.failures.length > 0) return { scenario: { ...scenario, expect }, outcome };
       }
+    this.unconfirmed.push(path);
     return undefined;
   }
 
@@ -231,7 +244,8 @@ class Campaign {
     const fixed = [
       system.clients.some(({ schedule, keys }) => !schedule && keys.count > 1) && 'keys',
       system.clients.some(({ attempts }) => attempts > 1) && 'retries',
-      this.clocks !== 'unread' && 'clocks',
+      system.boundsMax.duplicates > 0 && 'duplicates of requests',
+      transitions.habitats[0]!.clocks !== 'unread' && 'clocks',
       transitions.hasDrawn && 'random numbers',
       this.hunting.vary.length > 0 && 'the values of hunt.vary',
     ] as const;

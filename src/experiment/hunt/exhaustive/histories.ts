@@ -5,6 +5,7 @@
  * A request arrives as it is sent, and so does a reply, because a shorter operation only makes a check stricter.
  */
 
+import { sameJson } from '../../../analysis/check/objects/value.js';
 import type { Reported } from '../../../analysis/history/history.js';
 import type { ClientRecord } from '../../../analysis/run-record.js';
 import { createDigest } from '../../../kernel/digest.js';
@@ -29,9 +30,8 @@ interface Begun {
 /** Equal histories are one object. */
 export interface History extends Hashed {
   readonly operations: readonly Begun[];
-  readonly isComplete: boolean;
   readonly hasSuccess: boolean;
-  readonly next: Map<Transition, History>;
+  readonly next: WeakMap<Transition, History>;
   /** These two are computed on demand. */
   requests: readonly Event[] | undefined;
   isViolated: boolean | undefined;
@@ -44,6 +44,8 @@ const SESSIONS_MAX = 1000;
 
 export class Histories {
   readonly empty: History;
+  /** Whether an operation has got a reply that differs from its first one. */
+  hasSecondReply = false;
   private checks = 0;
   private readonly all = new Map<number, History>();
 
@@ -69,8 +71,10 @@ export class Histories {
       if (event.source === 'client')
         operations.push({ node: event.node, request: event.message as Request, after, reply: undefined });
       for (const { id, status, value, tokens } of replies) {
-        const i = operations.findIndex(({ request, reply }) => request.id === id && reply === undefined);
-        if (i >= 0) operations[i] = { ...operations[i]!, reply: { status, value, tokens } };
+        const i = operations.findIndex(({ request }) => request.id === id);
+        const first = operations[i]?.reply;
+        if (first) this.hasSecondReply ||= first.status !== status || !sameJson(first.value, value);
+        else if (i >= 0) operations[i] = { ...operations[i]!, reply: { status, value, tokens } };
       }
       return this.interned(
         operations.sort((a, b) => a.after.length - b.after.length || a.request.id - b.request.id),
@@ -113,9 +117,8 @@ export class Histories {
       low,
       high,
       operations,
-      isComplete: operations.every(({ reply }) => reply !== undefined),
       hasSuccess: operations.some(({ reply }) => reply?.status === 'ok'),
-      next: new Map(),
+      next: new WeakMap(),
       requests: undefined,
       isViolated: operations.length === 0 ? false : undefined,
     }));

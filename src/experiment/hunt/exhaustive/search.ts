@@ -1,5 +1,6 @@
 /** A depth-first search of all states within one set of bounds. It can be suspended, so that several share a budget. */
 
+import { sumOf } from '../../../kernel/collect.js';
 import { scramble } from '../../../kernel/hash.js';
 import { violatesInvariant } from './invariants.js';
 import { Seen } from './seen.js';
@@ -38,7 +39,7 @@ export class Search {
   private readonly space: Space;
   private seen = new Seen();
   private open: State[] = [];
-  /** The steps between combinations of the nodes' states that the monitors have seen. */
+  /** The combinations of the nodes' views that the monitors have checked, each with the node that moved last. */
   private readonly monitored = new Seen();
   /** The transitions of this pass, and those that have shown a dropped message to be ignored. */
   private taken = new Set<Transition>();
@@ -94,7 +95,7 @@ export class Search {
   }
 
   private begin(): void {
-    const first = this.space.first();
+    const first = this.space.first(this.options.subject === 'invariants');
     this.seen = new Seen();
     this.taken = new Set();
     this.dropped = new Set();
@@ -103,47 +104,36 @@ export class Search {
   }
 
   private violates(state: State): boolean {
-    const { history, transition, locals } = state;
-    const { from, to, event, hasThrown } = transition!;
+    const { history, transition, views, parent } = state;
     this.hasSuccess ||= history.hasSuccess;
-    if (hasThrown) return true;
+    if (transition!.hasThrown) return true;
     if (this.options.subject === 'histories')
       return transition!.replies.length > 0 && this.tables.histories.isViolated(history);
-    let { low, high } = from!.visible;
-    if (low === to.visible.low && high === to.visible.high && event.source !== 'crash') return false;
-    low = scramble(low + Number(event.source === 'crash'));
-    for (const { visible } of locals) {
-      low = (low + visible.low) | 0;
-      high = (high + visible.high) | 0;
-    }
+    if (views === parent!.views) return false;
+    const low = (sumOf(views, (each) => each.low) + scramble(transition!.event.node)) | 0;
+    const high = sumOf(views, (each) => each.high) | 0;
     if (!this.monitored.add(low, high)) return false;
     const path = pathTo(state);
     this.steps += MONITOR_WORK * path.length;
     return violatesInvariant(this.tables, path);
   }
 
-  /** Nothing is lost if an ignored message stays on its way, and nothing can be added to a history that has ended. */
-  private isWorthwhile({ transition, history }: State): boolean {
-    const { subject, bounds, revived } = this.options;
+  /** A step that changes nothing only uses up a bound or a message, unless that message blocks its link. */
+  private isWorthwhile({ transition, views, parent }: State): boolean {
     const { isLossy, isOrdered } = this.tables.system;
-    if (revived === undefined) return true;
+    if (this.options.revived === undefined) return true;
     note(transition!, this.taken);
-    if (isIgnored(transition!) && transition!.event.source !== 'client' && (isLossy || !isOrdered))
-      return false;
-    return subject === 'invariants' || !history.isComplete || history.operations.length < bounds.operations;
+    return (
+      !isIgnored(transition!) ||
+      transition!.event.source === 'client' ||
+      views !== parent!.views ||
+      (isOrdered && !isLossy)
+    );
   }
 
   /** The hash of a state is a sum, so the order of messages counts only where it is weighted. */
-  private isNew({
-    locals,
-    inboxes,
-    history,
-    focus,
-    crashes,
-    timeouts,
-    duplicates,
-    overtakes,
-  }: State): boolean {
+  private isNew(state: State): boolean {
+    const { locals, inboxes, views, history, focus, crashes, timeouts, duplicates, overtakes } = state;
     const { keepsOrder } = this.space;
     const counts = scramble(
       focus + 1 + (crashes << 4) + (timeouts << 11) + (duplicates << 18) + (overtakes << 25),
@@ -152,8 +142,8 @@ export class Search {
     let { high } = history;
     for (let node = 0; node < locals.length; node++) {
       const inbox = inboxes[node]!;
-      low = (low + locals[node]!.low) | 0;
-      high = (high + locals[node]!.high) | 0;
+      low = (low + locals[node]!.low + (views[node]?.low ?? 0)) | 0;
+      high = (high + locals[node]!.high + (views[node]?.high ?? 0)) | 0;
       for (let i = 0; i < inbox.length; i++) {
         const weight = keepsOrder ? 2 * placeOnLink(inbox, i) + 1 : 1;
         low = (low + Math.imul(inbox[i]!.low, weight)) | 0;

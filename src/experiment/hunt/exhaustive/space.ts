@@ -7,7 +7,10 @@
  * - A message that its receiver would ignore is dropped at once. `search.ts` confirms that it would be ignored for good.
  */
 
+import { numbersFrom } from '../../../kernel/collect.js';
+import { scramble } from '../../../kernel/hash.js';
 import type { NodeId } from '../../../model/message.js';
+import { type Hashed, keyOf } from './fingerprint.js';
 import type { Histories, History } from './histories.js';
 import type { System } from './system.js';
 import type { Event, Local, Transition, Transitions } from './transitions.js';
@@ -25,6 +28,8 @@ export interface Step {
   readonly transition: Transition;
   /** Whether the message stays on its way, so that it can arrive again. */
   readonly isCopy: boolean;
+  /** Whether the replies of the step never reach their clients. */
+  readonly isUnheard?: boolean;
 }
 
 export interface State extends Omit<Bounds, 'operations'> {
@@ -34,6 +39,9 @@ export interface State extends Omit<Bounds, 'operations'> {
   readonly history: History;
   /** The only node that may take the next step, or -1. */
   readonly focus: NodeId;
+  /** For each node, a hash of all the states that a monitor has seen of it. It is empty in a search of histories. */
+  readonly views: readonly Hashed[];
+  readonly isUnheard: boolean;
   readonly parent: State | undefined;
   readonly transition: Transition | undefined;
 }
@@ -42,6 +50,8 @@ export interface Tables {
   readonly system: System;
   readonly transitions: Transitions;
   readonly histories: Histories;
+  /** Whether a client may miss a reply. That matters only if another one can follow. */
+  readonly losesReplies: boolean;
   /** Each rule that a monitor has checked, after the name of its group and a dot. */
   readonly checkedRules: Set<string>;
 }
@@ -72,7 +82,8 @@ export class Space {
     this.keepsOrder = tables.system.isOrdered || bounds.overtakes < Infinity;
   }
 
-  first(): State {
+  /** @param isMonitored whether states differ by what monitors have seen on the way to them */
+  first(isMonitored = false): State {
     const { transitions, histories } = this.tables;
     const sent = transitions.starts.flatMap((each) => each.sent);
     return {
@@ -80,6 +91,8 @@ export class Space {
       inboxes: transitions.starts.map((_, node) => sent.filter((each) => each.node === node)),
       history: histories.empty,
       focus: -1,
+      views: isMonitored ? transitions.starts.map(({ to }) => to.visible) : [],
+      isUnheard: false,
       parent: undefined,
       transition: undefined,
       crashes: 0,
@@ -90,6 +103,18 @@ export class Space {
   }
 
   successors(state: State): State[] {
+    const all = this.steps(state);
+    const { losesReplies, histories } = this.tables;
+    for (const next of losesReplies ? all.filter(({ transition }) => transition!.replies.length > 0) : [])
+      all.push({
+        ...next,
+        isUnheard: true,
+        history: histories.after(state.history, { ...next.transition!, replies: [] }),
+      });
+    return all;
+  }
+
+  private steps(state: State): State[] {
     const { history, focus, locals, inboxes } = state;
     const all: State[] = [];
     const busy = this.isPrompt(state) && locals.find(({ next }) => next !== undefined);
@@ -98,19 +123,27 @@ export class Space {
       this.hasMoreTimeouts ||= busy.own.keys().some(({ source }) => source === 'timer');
       for (const event of busy.own.keys())
         if (event === busy.next || (event.source === 'crash' && this.allows(state, event)))
-          all.push(this.after(state, event, inboxes[busy.node]!));
+          this.own(state, event, all);
       return all;
     }
     for (let node = 0; node < locals.length; node++) {
       if (focus >= 0 && node !== focus) continue;
       for (const event of locals[node]!.own.keys())
-        if (this.allows(state, event)) all.push(this.after(state, event, inboxes[node]!));
+        if (this.allows(state, event)) this.own(state, event, all);
       this.deliveries(state, node, all);
     }
     if (history.operations.length < this.bounds.operations)
       for (const event of this.tables.histories.requestsAfter(history))
         if (focus < 0 || event.node === focus) all.push(this.after(state, event, inboxes[event.node]!));
     return all;
+  }
+
+  /** Even a link that loses nothing else loses what arrives while its node is down. */
+  private own(state: State, event: Event, all: State[]): void {
+    const { isOrdered, isLossy } = this.tables.system;
+    const inbox = state.inboxes[event.node]!;
+    if (event.source !== 'crash' || isLossy || !isOrdered) all.push(this.after(state, event, inbox));
+    else for (const rest of withoutOldest(inbox)) all.push(this.after(state, event, rest));
   }
 
   /** Whether no further event may overtake one that a node awaits. */
@@ -186,6 +219,8 @@ export class Space {
       inboxes,
       history: histories.after(state.history, transition),
       focus: isSilent && this.reductions.mergesSilentSteps ? node : -1,
+      views: viewsAfter(state.views, transition),
+      isUnheard: false,
       parent: state,
       transition,
       crashes: state.crashes + Number(source === 'crash'),
@@ -207,6 +242,30 @@ export class Space {
     const transition = this.tables.transitions.of(local, message);
     return !(isIgnored(transition) && drops(transition));
   }
+}
+
+/** What remains of an inbox for each number of the oldest messages that each link may lose. */
+const withoutOldest = (inbox: readonly Event[]): (readonly Event[])[] =>
+  Map.groupBy(inbox, ({ from }) => from)
+    .values()
+    .reduce<(readonly Event[])[]>(
+      (all, link) =>
+        all.flatMap((rest) => numbersFrom(0, link.length + 1).map((lost) => [...rest, ...link.slice(lost)])),
+      [[]],
+    );
+
+function viewsAfter(
+  views: readonly Hashed[],
+  { from, to: { visible }, event }: Transition,
+): readonly Hashed[] {
+  if (views.length === 0) return views;
+  const isCrash = event.source === 'crash';
+  if (!isCrash && keyOf(from!.visible) === keyOf(visible)) return views;
+  const { low, high } = views[event.node]!;
+  return views.with(event.node, {
+    low: scramble(low + Number(isCrash)) ^ visible.low,
+    high: scramble(high) ^ visible.high,
+  });
 }
 
 // For lists this short, loops are faster than `toSpliced` and a spread.
@@ -234,6 +293,10 @@ export function placeOnLink(inbox: readonly Event[], index: number): number {
 export function pathTo(last: State): Step[] {
   const path: Step[] = [];
   for (let state = last; state.parent !== undefined; state = state.parent)
-    path.push({ transition: state.transition!, isCopy: state.duplicates > state.parent.duplicates });
+    path.push({
+      transition: state.transition!,
+      isCopy: state.duplicates > state.parent.duplicates,
+      isUnheard: state.isUnheard,
+    });
   return path.reverse();
 }

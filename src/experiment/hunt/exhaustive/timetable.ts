@@ -2,7 +2,7 @@
  * Gives each step of a path a time, and writes the path as an ordinary scenario: a schedule, and faults for the messages, syncs
  * and crashes.
  *
- * No fault can move a timer or a job, so they take the times that the seed gives them. The path may then be impossible.
+ * No fault can move a timer, so it takes the time that the seed gives it. The path may then be impossible.
  */
 
 import { roundedUp } from '../../../kernel/samples.js';
@@ -10,6 +10,7 @@ import { type Duration, type Instant, MICROSECOND, MILLISECOND } from '../../../
 import type { Message, NodeId, Request } from '../../../model/message.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { POLICY_DEFAULTS } from '../../../sim/calls/defaults.js';
+import { groupOf, union } from '../../../sim/faults/generate/nodes.js';
 import type { Fault } from '../../../sim/faults/index.js';
 import type { ScheduledOperation } from '../../../sim/workload/client-group.js';
 import { scheduled } from '../../../sim/workload/schedule.js';
@@ -33,7 +34,7 @@ export interface Pace {
   readonly isTotal: boolean;
 }
 
-/** The second is so quick that a whole path fits before most timers and jobs end. */
+/** The second is so quick that a whole path fits before most timers fire. */
 export const PACES: readonly Pace[] = [
   { latency: MILLISECOND, gap: 10 * MICROSECOND, isTotal: false },
   { latency: MICROSECOND, gap: MICROSECOND / 10, isTotal: true },
@@ -51,6 +52,9 @@ export function scenarioOf(
   return [...starts, ...path].every((step) => timetable.add(step)) ? timetable.scenario() : undefined;
 }
 
+/** The largest factor of the fault `slow`. */
+const SLOW_MAX = 1_000_000;
+
 type Posted = { -readonly [K in keyof Sent]: Sent[K] } & { readonly receiver: NodeId };
 
 class Timetable {
@@ -67,6 +71,10 @@ class Timetable {
   /** For each node, the end of its last sync. */
   private readonly syncedAt: Instant[];
   private readonly faults: Fault[] = [];
+  /** The replies that must not arrive. */
+  private readonly unheard: { readonly node: NodeId; readonly at: Instant }[] = [];
+  /** For each node, when it is down. */
+  private readonly downAt: Instant[][];
   private readonly schedules: ScheduledOperation[][];
 
   constructor(
@@ -78,12 +86,13 @@ class Timetable {
     this.world = worldOf(system.scenario, system.models, seed);
     this.machines = habitatsIn(this.world, clocks, false).map((habitat) => new Machine(habitat));
     this.times = this.machines.map(() => []);
+    this.downAt = this.machines.map(() => []);
     this.syncedAt = this.machines.map(() => 0);
     this.schedules = system.clients.map(() => []);
   }
 
   /** Returns false if the step cannot come next. */
-  add({ transition, isCopy }: Step): boolean {
+  add({ transition, isCopy, isUnheard }: Step): boolean {
     const { from, event, hasThrown } = transition;
     const machine = this.machines[event.node]!;
     const posted = isCopy ? this.onTheirWay.get(event)?.[0] : this.onTheirWay.get(event)?.shift();
@@ -106,7 +115,8 @@ class Timetable {
     if (hasThrown) return true;
     const { ctx } = machine.habitat.node;
     const { sent, replies } = machine.step(input, () => ctx.random());
-    if (replies.length > 0) this.repliedAt = Math.max(this.repliedAt, at + this.pace.latency);
+    if (isUnheard) this.unheard.push(...replies.map(() => ({ node: event.node, at })));
+    else if (replies.length > 0) this.repliedAt = Math.max(this.repliedAt, at + this.pace.latency);
     for (const [i, { to, message }] of sent.entries()) {
       const own = this.post(event.node, to, message, at);
       if (transition.sent[i]?.node === to) this.onTheirWay.getOrInsert(transition.sent[i], []).push(own);
@@ -154,10 +164,20 @@ class Timetable {
     const { at: since, posted } = this.arisen.get(awaited)!;
     const previous = this.previous(node);
     if (awaited.source === 'sync') return this.syncEnd(since, node);
+    if (awaited.source === 'job') return this.jobEnd(awaited, node, previous);
     if (posted === undefined) return since + awaited.delay! >= previous ? since + awaited.delay! : undefined;
     const at = previous === since ? since : Math.max(previous, since + this.pace.latency) + this.pace.gap;
     posted.until = at === since ? undefined : at - this.pace.latency;
     return at;
+  }
+
+  private jobEnd(job: Awaited, node: NodeId, notBefore: Instant): Instant | undefined {
+    const { at } = this.arisen.get(job)!;
+    const by = Math.floor((notBefore - at) / job.delay!) + 1;
+    if (!(by <= SLOW_MAX)) return notBefore === at ? at : undefined;
+    const nodes = nodeNamed(this.world.nodes[node]!.name);
+    if (by > 1) this.faults.push(faultBetween(at, at + by * job.delay!, { kind: 'slow', nodes, by }));
+    return at + by * job.delay!;
   }
 
   private syncEnd(since: Instant, node: NodeId, notBefore: Instant = this.previous(node)): Instant {
@@ -195,24 +215,31 @@ class Timetable {
     const at = this.previous(node) + gap;
     const { downMax } = this.system.limits[node]!;
     const { kept } = from.own.get(event) as { readonly kept: number };
-    this.postpone(node, at + gap);
+    // On a network without loss, the messages that the path never delivers arrive while the node is down.
+    const sentAt = this.system.isLossy
+      ? []
+      : this.messages.flatMap((each) => (each.receiver === node ? each.at : []));
+    const restart = Math.max(at, ...sentAt.map((each) => each + latency)) + 2 * gap;
+    this.downAt[node]!.push(restart - gap);
+    this.postpone(node, restart);
     this.syncedAt[node] = 0;
     const disk = kept === 0 ? 'lose' : 'tear';
     this.faults.push(
-      faultBetween(at, at + gap, {
+      faultBetween(at, restart, {
         kind: 'crash',
         nodes: nodeNamed(name),
         disk,
         ...(downMax < Infinity && { downMax }),
       }),
     );
-    return at + gap;
+    return restart;
   }
 
-  /** Keeps the syncs of a node from ending before this time. */
+  /** Keeps the syncs and the jobs of a node from ending before this time. */
   private postpone(node: NodeId, until: Instant): void {
     for (const each of this.machines[node]!.awaited)
       if (each.source === 'sync') this.syncEnd(this.arisen.get(each)!.at, node, until);
+      else if (each.source === 'job') this.jobEnd(each, node, until);
   }
 
   scenario(): Scenario {
@@ -237,22 +264,11 @@ class Timetable {
       seed: this.seed,
       duration,
       clients,
-      faults: this.faults,
+      faults: [...this.faults, ...this.unheard.map(({ node, at }) => this.withheld(node, at, 4 * duration))],
     };
     const withFates = (messages: readonly Posted[]) => {
-      // A message is harmless if it arrives after the last step of its receiver.
       const fates = messages.map((each) =>
-        each.until !== LOST
-          ? each
-          : {
-              ...each,
-              until:
-                each.at + (each.from === each.to ? 0 : latency) > this.previous(each.receiver)
-                  ? undefined
-                  : isLossy && each.from !== each.to
-                    ? LOST
-                    : duration,
-            },
+        each.until === LOST ? { ...each, until: this.fateOf(each, duration) } : each,
       );
       return withMessageFaults({
         scenario: base,
@@ -264,6 +280,26 @@ class Timetable {
     };
     this.addUnplanned(withFates(this.messages));
     return withFates(this.messages.toSorted((a, b) => a.at - b.at));
+  }
+
+  /** What becomes of a message that the path does not deliver. It is harmless after the last step of its receiver. */
+  private fateOf({ from, to, at, receiver }: Posted, end: Instant): Sent['until'] {
+    const { latency } = this.pace;
+    if (at + (from === to ? 0 : latency) > this.previous(receiver)) return undefined;
+    if (from === to) return end;
+    if (this.system.isLossy) return LOST;
+    const down = this.downAt[receiver]!.find((each) => each > at + latency);
+    return down === undefined ? end : down - latency;
+  }
+
+  private withheld(node: NodeId, at: Instant, until: Instant): Fault {
+    const nodes = union(this.system.clients.map(groupOf));
+    return faultBetween(at, until, {
+      kind: 'hold-next',
+      nodes,
+      from: nodeNamed(this.world.nodes[node]!.name),
+      message: 'reply',
+    });
   }
 
   /** Finds the messages that timers and jobs outside the path send. */

@@ -60,7 +60,7 @@ type Outcome = Tested & { readonly isCutShort: boolean; readonly accumulates?: R
 
 function* testEpisodes(found: Findings, inquiry: Inquiry): Procedure<Findings> {
   const first = yield* calmRuns(found, 1, inquiry);
-  if (!isComplete(first) || rareIn(first).length === 0) return found;
+  if (!isComplete(first) || (rareIn(first).length === 0 && !mayHideTrips(first))) return found;
   const calm = yield* calmRuns(found, SEEDS.min, inquiry);
   const all: Outcome[] = [];
   for (const episode of isComplete(calm) ? rareIn(calm) : []) {
@@ -69,6 +69,15 @@ function* testEpisodes(found: Findings, inquiry: Inquiry): Procedure<Findings> {
     all.push(outcome);
   }
   return yield* weighed(all, calm, found, inquiry);
+}
+
+/** Whether the system fails by chance, and a threshold has counted none of that. A run has few health checks, for example. */
+function mayHideTrips(calm: Trial): boolean {
+  const all = episodesIn(calm);
+  return (
+    all.some(({ streak }) => streak !== undefined) &&
+    all.some(({ lasts, rate }) => lasts > 0 && rate.value === 0)
+  );
 }
 
 /** A shorter streak comes more often, so the result names the shortest that ends the verdict too. It is found by bisection. */

@@ -144,6 +144,61 @@ test('an invariant with a memory is checked across a crash', () => {
   ]);
 });
 
+test('a monitor remembers a state that has left no trace', () => {
+  const model = {
+    rules: ['one-vote'],
+    init: () => ({ vote: null }),
+    on: {
+      request(state, request, ctx) {
+        state.vote ??= request.f;
+        ctx.ok(request, null);
+      },
+    },
+    monitor({ check }) {
+      const votes = new Map();
+      return {
+        after: (node, { vote }) =>
+          vote === null
+            ? undefined
+            : check('one-vote', votes.getOrInsert(node, vote) === vote, () => 'a second vote'),
+      };
+    },
+  };
+  const { failure } = searched(scenarioOf('', bounds('crashes: 1'), 'invariant(db)'), model);
+  expect(failure?.outcome.failures).toMatchObject([{ signature: 'invariant(db): one-vote' }]);
+});
+
+test('a client may get only the second of two replies', () => {
+  const model = register(
+    (state, request, ctx) => {
+      volatile(state, request, ctx);
+      ctx.after(5_000_000, { kind: 'giveUp', request });
+    },
+    { on: { giveUp: (_state, { request }, ctx) => ctx.fail(request, 'too late') } },
+  );
+  expect(kindsOf(searched(scenarioOf('', bounds('timeouts: 1')), model))).toEqual(['hold-next']);
+});
+
+test('an ordered link without loss loses what arrives while its node is down', () => {
+  // The second node stores each write, and confirms the message that follows it.
+  const model = {
+    assumes: () => ({ never: ['message-lost', 'message-reordered'] }),
+    init: (saved) => saved ?? { value: null },
+    on: {
+      request(state, request, ctx) {
+        if ((request.f === 'read') !== (ctx.self === 1)) return ctx.fail(request, 'wrong node');
+        if (request.f === 'read') return ctx.ok(request, state.value);
+        ctx.send(1, { kind: 'store', value: request.value });
+        ctx.send(1, { kind: 'confirm', request });
+      },
+      store: (state, { value }, ctx) => ctx.persist(Object.assign(state, { value })),
+      confirm: (_state, { request }, ctx) => ctx.ok(request, request.value),
+    },
+  };
+  expect(searched(scenarioOf('', bounds('crashes: 0')), model).failure).toBeUndefined();
+  expect(kindsOf(searched(scenarioOf('', bounds('crashes: 1')), model))).toContain('crash');
+});
+
 test.each(['wallClock', 'monotonicClock'])('%s may give ids, and is said not to vary', (clock) => {
   const model = {
     init: () => ({}),

@@ -27,6 +27,7 @@ function explored(number: number, subject: 'histories' | 'invariants', revived: 
     system,
     transitions,
     histories: new Histories(system, transitions),
+    losesReplies: number % 4 === 0,
     checkedRules: new Set<string>(),
   };
   const search = new Search(tables, { subject, bounds, revived });
