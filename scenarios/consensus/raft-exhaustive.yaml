@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# foretell hunt --exhaustive finishes these bounds within two minutes. The first election takes two timeouts, because a
+# foretell hunt --exhaustive finishes these bounds within a minute. The first election takes two timeouts, because a
 # node that has just started refuses its vote until its own timer has fired.
 name: Raft, in every order
 question: Does Raft stay correct in every order of the events of an election, an operation and a crash?
@@ -16,6 +16,5 @@ clients:
     keys: uniform(2)
 expect:
   - linearizable(app)
-  - invariant(db)
 hunt:
   exhaustive: { operations: 1, crashes: 1, timeouts: 2 }

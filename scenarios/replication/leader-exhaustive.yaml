@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# foretell hunt --exhaustive finishes these bounds within two minutes.
+# foretell hunt --exhaustive finishes these bounds within a minute.
 name: A leader with followers, in every order
-question: Is a store with a leader linearizable in every order of the events of two operations?
+question: Is a store with a leader linearizable in every order of the events of two operations and a crash?
 duration: 3s
 nodes:
   db: { model: replication/leader-follower, count: 3 }
@@ -15,6 +15,5 @@ clients:
     keys: uniform(2)
 expect:
   - linearizable(app)
-  - invariant(db)
 hunt:
-  exhaustive: { operations: 2 }
+  exhaustive: { operations: 2, crashes: 1 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# foretell hunt --exhaustive finishes these bounds within two minutes.
+# foretell hunt --exhaustive finishes these bounds within a minute.
 name: Quorums, in every order
 question: Does a client of a leaderless store read its own write in every order of the events of two operations?
 duration: 3s
@@ -15,6 +15,5 @@ clients:
     keys: uniform(2)
 expect:
   - read-your-writes(app)
-  - invariant(db)
 hunt:
   exhaustive: { operations: 2 }

@@ -106,7 +106,7 @@ const statesIn = ({ running }: Series): number => sumOf(running, ({ search }) =>
 /** A larger case takes so much longer that it gets a smaller share of the budget. */
 const costOf = ({ search, spent }: Series['running'][number]): number => {
   const { operations, timeouts, duplicates, overtakes } = search.options.bounds;
-  return spent * (1 << Math.min(30, operations + timeouts + duplicates + overtakes));
+  return spent * (1 << Math.min(30, operations + 2 * (timeouts + duplicates + overtakes)));
 };
 
 class Campaign {

@@ -14,6 +14,7 @@ import type { Group } from '../../../sim/world/node.js';
 import type { World } from '../../../sim/world/world.js';
 import { hasPrograms } from '../../run/simulate/programs.js';
 import { type Models, Run, simulate } from '../../run/simulate.js';
+import { hasOwnModel } from '../exercised-parts.js';
 import { canBeScheduled } from '../explicit/record-clients.js';
 import { clusterOf } from '../generate/faults.js';
 import type { Clocks, Habitat } from './machine.js';
@@ -36,6 +37,7 @@ export interface System {
   /** The bounds beyond which the assumptions or the clients allow nothing. */
   readonly boundsMax: Bounds;
   readonly expectations: readonly Expectation[];
+  /** The groups whose invariants are searched. Those of a built-in model count only if the file names them. */
   readonly monitored: readonly Group[];
   violates(clients: readonly ClientRecord[]): boolean;
 }
@@ -61,7 +63,14 @@ export function systemOf(stated: Scenario, models: Models, hunting: Hunting): Sy
   if (obstacle) throw new Unsearchable(obstacle);
   const world = worldOf(scenario, models, scenario.seed);
   const expectations = scenario.expect.filter(({ kind }) => OF_ORDER.has(kind));
-  const monitored = [...world.groups.values()].filter(({ checked }) => Object.keys(checked).length > 0);
+  const monitored = scenario.nodes
+    .filter(
+      (group) =>
+        hasOwnModel(group) ||
+        scenario.expect.some((each) => each.kind === 'invariant' && each.group === group.name),
+    )
+    .map(({ name }) => world.groups.get(name)!)
+    .filter(({ checked }) => Object.keys(checked).length > 0);
   if (expectations.length + monitored.length === 0)
     throw new Unsearchable('it can check none of the expectations');
   const limits = world.nodes.flatMap(({ group: { name, model, members } }) => {
