@@ -110,9 +110,7 @@ export function buildWorld(
         preparation?.initial &&
         ((id) => preparation.initial!(group.name, id - numbers.get(group.name)![0]!, options.seed)),
       preparedLater: preparation?.later?.(group.name),
-      isWarm: group.params.start === 'warm',
-      copiesRecords: group.model.startsWith('.') && group.env === undefined,
-      leader: group.leader,
+      ...traitsOf(group),
       bounded,
       measures: {
         ...ownMeasuresOf(group),
@@ -131,6 +129,12 @@ export function buildWorld(
   allowFreeing(world, scenario);
   return world;
 }
+
+const traitsOf = ({ model, env, params, leader }: Scenario['nodes'][number]) => ({
+  isWarm: params.start === 'warm',
+  copiesRecords: model.startsWith('.') && env === undefined,
+  leader,
+});
 
 function allowFreeing({ groups, nodes }: World, scenario: Scenario): void {
   for (const { name, members } of groups.values())
