@@ -39,7 +39,8 @@ const SAMPLED_COUNT_MIN = 5;
  */
 export function validatedAreaIn(keys: KeyUse, { from, to }: Period): number {
   const middle = (from + to) / 2;
-  const [first, second] = [areasIn(keys, { from, to: middle }), areasIn(keys, { from: middle, to })];
+  const first = areasIn(keys, { from, to: middle });
+  const second = areasIn(keys, { from: middle, to });
   const atLeaders = (choosing: Float64Array, measured: Float64Array) => {
     const most = choosing.reduce((a, b) => Math.max(a, b), 0) / SECOND;
     const least = Math.max(most - TIED * Math.sqrt(most), keys.isSampled ? SAMPLED_COUNT_MIN : 1) * SECOND;

@@ -245,8 +245,8 @@ async function exhaustWith(
   { for: limitMs = Infinity }: HuntRequest,
 ): Promise<Hunted> {
   const progress = runner.progress({ label: `${file}: exhaustive search`, runs: undefined });
-  const endsAt = performance.now() + limitMs;
-  for (let step = steps.next(false); ; step = steps.next(runner.stopped || performance.now() >= endsAt)) {
+  const inTime = runner.within(limitMs);
+  for (let step = steps.next(false); ; step = steps.next(runner.stopped || !inTime())) {
     if (step.done) {
       progress.end();
       return step.value;

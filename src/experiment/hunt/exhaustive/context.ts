@@ -9,7 +9,7 @@ import type { Message, NodeId, Relayed, Reply, Request } from '../../../model/me
 import type { Resource } from '../../../model/model.js';
 import { NodeContext } from '../../../sim/world/context.js';
 import { signed } from '../../../sim/world/signed.js';
-import { CLOCK_READ, type Machine } from './machine.js';
+import { CLOCK_READ, type Habitat, Machine } from './machine.js';
 import { Unsearchable } from './unsearchable.js';
 
 /** These only describe the system, so the `ctx` of a run answers them. */
@@ -23,7 +23,7 @@ const IGNORED =
 /** Stands for a meter or an episode. */
 export const RECORDER: object = new Proxy(() => undefined, { get: () => () => undefined });
 
-export class SearchContext {
+class SearchContext {
   readonly self: NodeId;
   readonly members: readonly NodeId[];
   readonly params: unknown;
@@ -46,7 +46,7 @@ export class SearchContext {
   send(to: NodeId, given: Message): void {
     const { machine } = this;
     const message = signed(given, this.self);
-    if (to === this.self) machine.await({ source: 'message', message, queue: 'own' });
+    if (to === this.self) machine.expect({ source: 'message', message, queue: 'own' });
     else if (machine.habitat.isClient(to) === (message.kind === 'reply'))
       if (message.kind === 'reply') machine.output.replies.push(message as Reply);
       else machine.output.sent.push({ to, message });
@@ -120,7 +120,7 @@ export class SearchContext {
 
   after(delay: Duration, message: Message, name = ''): void {
     if (delay < Infinity)
-      this.machine.await({
+      this.machine.expect({
         source: 'timer',
         message: signed(message, this.self),
         queue: undefined,
@@ -145,7 +145,7 @@ export class SearchContext {
     const queue =
       servers === 1 && discipline === 'fifo' && options?.priority === undefined ? resource : undefined;
     if (done !== undefined)
-      this.machine.await({
+      this.machine.expect({
         source: 'job',
         message: signed(done, this.self),
         queue,
@@ -216,7 +216,8 @@ for (const name of Object.getOwnPropertyNames(NodeContext.prototype))
         return (ctx as unknown as Methods)[name]!.apply(ctx as never, args);
       };
 
-export const contextOf = (machine: Machine): SearchContext => new SearchContext(machine);
+export const createMachine = (habitat: Habitat): Machine =>
+  new Machine(habitat, (machine) => new SearchContext(machine));
 
 function diskOf(machine: Machine): Disk<Message> {
   const { disk, habitat } = machine;
@@ -232,7 +233,7 @@ function diskOf(machine: Machine): Disk<Message> {
     log: (name) => disk.current.logs.get(name) ?? [],
     sync(done) {
       const message = signed(done, habitat.node.id);
-      machine.await({ source: 'sync', message, queue: 'disk', writes: disk.unsynced.length });
+      machine.expect({ source: 'sync', message, queue: 'disk', writes: disk.unsynced.length });
     },
   };
 }

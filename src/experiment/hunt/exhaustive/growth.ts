@@ -1,8 +1,16 @@
 /** Which bounds a search tries next. Each is searched once all smaller ones are finished. */
 
 import { numbersFrom } from '../../../kernel/collect.js';
-import type { Bounds } from './space.js';
 import { Unsearchable } from './unsearchable.js';
+
+export interface Bounds {
+  readonly operations: number;
+  readonly crashes: number;
+  readonly timeouts: number;
+  readonly duplicates: number;
+  /** The events that come before an earlier message on their link, or before a sync, a job or a message that their node awaits from itself. */
+  readonly overtakes: number;
+}
 
 const NAMES = ['operations', 'crashes', 'timeouts', 'duplicates', 'overtakes'] as const;
 

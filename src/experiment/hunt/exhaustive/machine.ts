@@ -5,7 +5,6 @@ import type { Duration } from '../../../kernel/time.js';
 import type { Message, NodeId, Reply } from '../../../model/message.js';
 import { handlerOf } from '../../../sim/world/handlers.js';
 import type { Node } from '../../../sim/world/node.js';
-import { contextOf, type SearchContext } from './context.js';
 import { PlainDisk } from './disk.js';
 import { Unsearchable } from './unsearchable.js';
 
@@ -62,9 +61,12 @@ export class Machine {
   wall: Duration = 0;
   output: Output = { sent: [], replies: [] };
   random: () => number = () => 0;
-  readonly ctx: SearchContext;
+  readonly ctx: object;
 
-  constructor(readonly habitat: Habitat) {
+  constructor(
+    readonly habitat: Habitat,
+    contextOf: (machine: Machine) => object,
+  ) {
     this.ctx = contextOf(this);
   }
 
@@ -77,7 +79,7 @@ export class Machine {
     return this.output;
   }
 
-  await(event: Awaited): void {
+  expect(event: Awaited): void {
     const rank = rankOf(event);
     const before = this.awaited.findLastIndex((each) => rankOf(each) <= rank);
     this.awaited.splice(before + 1, 0, event);

@@ -2,18 +2,10 @@
 
 import { sumOf } from '../../../kernel/collect.js';
 import { scramble } from '../../../kernel/hash.js';
+import type { Bounds } from './growth.js';
 import { violatesInvariant } from './invariants.js';
 import { Seen } from './seen.js';
-import {
-  type Bounds,
-  isIgnored,
-  pathTo,
-  placeOnLink,
-  Space,
-  type State,
-  type Tables,
-  UNREDUCED,
-} from './space.js';
+import { isIgnored, pathTo, placeOnLink, Space, type State, type Tables, UNREDUCED } from './space.js';
 import type { Local, Transition } from './transitions.js';
 
 /** The expectations on histories, or the invariants of the monitors. Each has searches of its own. */

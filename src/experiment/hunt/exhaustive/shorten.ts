@@ -1,8 +1,9 @@
 /** Removes the steps that a violation does not need from its path, which a depth-first search makes long. */
 
+import type { Bounds } from './growth.js';
 import { violatesInvariant } from './invariants.js';
 import type { Subject } from './search.js';
-import { type Bounds, pathTo, Space, type State, type Step, type Tables, UNREDUCED } from './space.js';
+import { pathTo, Space, type State, type Step, type Tables, UNREDUCED } from './space.js';
 import { QUICK } from './transitions.js';
 
 export function shortened(found: State, tables: Tables, subject: Subject, bounds: Bounds): readonly Step[] {

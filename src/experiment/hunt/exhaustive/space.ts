@@ -11,18 +11,10 @@ import { numbersFrom } from '../../../kernel/collect.js';
 import { scramble } from '../../../kernel/hash.js';
 import type { NodeId } from '../../../model/message.js';
 import { type Hashed, keyOf } from './fingerprint.js';
+import type { Bounds } from './growth.js';
 import type { Histories, History } from './histories.js';
 import type { System } from './system.js';
 import type { Event, Local, Transition, Transitions } from './transitions.js';
-
-export interface Bounds {
-  readonly operations: number;
-  readonly crashes: number;
-  readonly timeouts: number;
-  readonly duplicates: number;
-  /** The events that come before an earlier message on their link, or before a sync, a job or a message that their node awaits from itself. */
-  readonly overtakes: number;
-}
 
 export interface Step {
   readonly transition: Transition;

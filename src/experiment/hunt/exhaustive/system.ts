@@ -17,8 +17,8 @@ import { type Models, Run, simulate } from '../../run/simulate.js';
 import { hasOwnModel } from '../exercised-parts.js';
 import { canBeScheduled } from '../explicit/record-clients.js';
 import { clusterOf } from '../generate/faults.js';
+import type { Bounds } from './growth.js';
 import type { Clocks, Habitat } from './machine.js';
-import type { Bounds } from './space.js';
 import { Unsearchable } from './unsearchable.js';
 
 export interface System {

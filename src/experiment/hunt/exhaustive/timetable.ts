@@ -20,8 +20,9 @@ import { faultBetween, nodeNamed, numberOf, withMessageFaults } from '../explici
 import { channelOf } from '../explicit/match.js';
 import { withPlainNetwork } from '../explicit/record.js';
 import { LOST, type Sent } from '../explicit/steered-case.js';
+import { createMachine } from './context.js';
 import { groupIndexOf } from './histories.js';
-import { type Awaited, type Clocks, Machine } from './machine.js';
+import type { Awaited, Clocks, Machine } from './machine.js';
 import type { Step, Tables } from './space.js';
 import { habitatsIn, type System, worldOf } from './system.js';
 import { type Event, inputOf, type Transition } from './transitions.js';
@@ -84,7 +85,7 @@ class Timetable {
     clocks: Clocks,
   ) {
     this.world = worldOf(system.scenario, system.models, seed);
-    this.machines = habitatsIn(this.world, clocks, false).map((habitat) => new Machine(habitat));
+    this.machines = habitatsIn(this.world, clocks, false).map(createMachine);
     this.times = this.machines.map(() => []);
     this.downAt = this.machines.map(() => []);
     this.syncedAt = this.machines.map(() => 0);

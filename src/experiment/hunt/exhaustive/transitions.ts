@@ -7,9 +7,9 @@
 import { deepCopy } from '../../../kernel/deep-copy.js';
 import { drawFrom, mix } from '../../../kernel/hash.js';
 import type { Message, NodeId, Reply } from '../../../model/message.js';
-import { RECORDER } from './context.js';
+import { createMachine, RECORDER } from './context.js';
 import { Fingerprints, type Hashed, keyOf } from './fingerprint.js';
-import { type Awaited, CLOCK_READ, type Habitat, type Input, Machine, type Output } from './machine.js';
+import { type Awaited, CLOCK_READ, type Habitat, type Input, type Machine, type Output } from './machine.js';
 import { Unsearchable } from './unsearchable.js';
 
 /** Something that can happen to a node. Equal events are one object. */
@@ -90,7 +90,7 @@ export class Transitions {
   }
 
   machineOf(node: NodeId): Machine {
-    const machine = new Machine(this.habitats[node]!);
+    const machine = createMachine(this.habitats[node]!);
     this.prints.share(machine.ctx, -1);
     return machine;
   }
