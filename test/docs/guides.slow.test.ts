@@ -42,21 +42,21 @@ describe('the model tutorial', () => {
     expect(ran[1]!.code).toBe(0);
   });
 
-  test.each([2, 3, 4, 5])('hunts of the fixed model pass: command %d', (i) => {
+  test.each([2, 3, 4, 5, 6])('hunts of the fixed model pass: command %d', (i) => {
     expect(ran[i]!.output).toMatch(/^PASS/);
     expect(ran[i]!.code).toBe(0);
   });
 
   test('a service that calls another passes, but fails if it retries writes', () => {
-    expect(ran[6]).toMatchObject({ command: 'npx foretell run front.yaml', code: 0 });
-    expect(ran[7]).toMatchObject({ code: 1 });
-    expect(ran[7]!.output).toMatch(/^FAIL/);
-    expect(ran[7]!.output).toContain('with seed 2.');
+    expect(ran[7]).toMatchObject({ command: 'npx foretell run front.yaml', code: 0 });
+    expect(ran[8]).toMatchObject({ code: 1 });
+    expect(ran[8]!.output).toMatch(/^FAIL/);
+    expect(ran[8]!.output).toContain('with seed 2.');
   });
 
   test('the nodes eventually agree, but not without repeated announcements', () => {
-    expect(ran.slice(8, 10).map(({ code }) => code)).toEqual([0, 1]);
-    expect(ran[9]!.output).toMatch(/all-agree became false/);
+    expect(ran.slice(9, 11).map(({ code }) => code)).toEqual([0, 1]);
+    expect(ran[10]!.output).toMatch(/all-agree became false/);
   });
 
   test('a command that is printed can be pasted', () => {
@@ -79,6 +79,13 @@ test.each([
   for (const { printed, output } of ran)
     expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
   expect(ran.at(-1)!.output).toMatch(violation);
+});
+
+test('the guide to the exhaustive search passes within two operations, and fails with three', () => {
+  const project = projectOutside({ without: ['fast-check', 'vitest'] });
+  const ran = runAll('docs/how-to/exhaustive-search.md', project);
+  project.remove();
+  expect([mismatches(ran), ran.map(({ code }) => code)]).toEqual([[], [0, 1]]);
 });
 
 describe('the page on property tests', () => {
