@@ -45,7 +45,8 @@ function compared(index: number) {
   const bound = usual - ALLOWED[index % ALLOWED.length]! * system.loss;
   const direct = summaryOf(system, EPISODES * PERIOD, `direct-${index}`);
   const truth = direct.evaluations[0]!.value!;
-  const every_s = (EPISODES * PERIOD) / system.rate / direct.implied![0]!.seen;
+  const { seen } = direct.implied!.find(({ repeats }) => repeats === undefined)!;
+  const every_s = (EPISODES * PERIOD) / system.rate / seen;
   const decision = decided(scenarioOf(system, bound));
   // Runs that have had the episode by chance may fail the bound before it is forced.
   const { followUp, expectations } = decision.followUp.episodes
