@@ -7,6 +7,7 @@ import { consensus } from './consensus/family.js';
 import { coordination } from './coordination/family.js';
 import { databases } from './databases/family.js';
 import { examples } from './examples/family.js';
+import { maelstrom } from './maelstrom/family.js';
 import { messaging } from './messaging/family.js';
 import { partitioning } from './partitioning/family.js';
 import { queueing } from './queueing/family.js';
@@ -37,6 +38,7 @@ export const builtinFamilies: readonly Family[] = [
   transactions,
   messaging,
   queueing,
+  maelstrom,
   examples,
 ];
 

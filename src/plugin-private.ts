@@ -81,6 +81,7 @@ export { mean } from './language/distributions/index.js';
 export { describe, isSign } from './language/expression.js';
 export { classifier } from './language/keys/classes.js';
 export { keyBands } from './language/keys/index.js';
+export { type Body, DEFINITE_ERRORS, type Envelope, maelstromService } from './model/maelstrom.js';
 export { OperationKinds } from './model/operations.js';
 export { groupsCalledBy, groupsNamed, reachedFrom } from './scenario/called-groups.js';
 export { assumesKeysAt } from './scenario/defaults/unstated.js';

@@ -2,7 +2,7 @@
  * The interface between the simulator and a program, which is real code that runs as a node or as a client's driver.
  *
  * A {@link Machine} offers what an operating system would: clocks, timers, a disk, host names and TCP connections.
- * `sim/programs` implements it, and `host/programs` runs JavaScript on it.
+ * `sim/programs` implements it, and `host/programs` runs JavaScript and WASI modules on it.
  */
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
@@ -19,8 +19,10 @@ export interface Program {
   readonly build: string;
   /** The length of the bundled code. Hunts estimate the work of a start from it. */
   readonly size: number;
-  /** Starts the program on a node that has just started, or as the driver of a client. */
-  start(machine: Machine, files?: ProgramFiles): RunningProgram;
+  /** Starts the program on a node that has just started, or as the driver of a client. A WASI module has no sockets, and lacks this. */
+  start?(machine: Machine, files?: ProgramFiles): RunningProgram;
+  /** Starts the program on a node that communicates through its standard streams. */
+  startOnStdio(machine: Machine, streams: Streams, files?: ProgramFiles): StdioProgram;
   /** Calls `work`, which runs a limited number of events. Returns `undefined` if it had to be aborted. */
   watch<T>(work: () => T): T | undefined;
   /** Loads a module that Foretell depends on, such as a protocol parser. Scenarios without programs never load it. */
@@ -30,6 +32,25 @@ export interface Program {
 export interface RunningProgram {
   /** Handles a request from a model. A driver performs the operation against the node with the name `host`. */
   request(request: Request, host: string, respond: (outcome: Outcome) => void): void;
+}
+
+export interface StdioProgram {
+  /** Appends to the standard input, and runs the program until it waits. */
+  input(text: string): void;
+  /** Ends the process, and frees its memory. */
+  end(): void;
+}
+
+/** Receives what a program writes. */
+export interface Streams {
+  /** Identifies the run. The processes of a run are stopped when another run of their thread starts one. */
+  readonly run: object;
+  writeOutput(text: string): void;
+  writeError(text: string): void;
+  /** The program has done all that it can do at this instant. */
+  paused(): void;
+  /** The process has ended by itself. `how` follows the name of its node, as in `exited with code 2`. */
+  ended(how: string): void;
 }
 
 /** The outcome of a request. */

@@ -21,7 +21,7 @@ import { generateDuration, generateInstant, WAIT } from '../../sim/faults/genera
 import { type Fault, generateAction, type HuntedCluster } from '../../sim/faults/index.js';
 import { placesOfNodes } from '../../sim/places/placement.js';
 import { type ClientGroup, isListener } from '../../sim/workload/client-group.js';
-import { hasPrograms } from '../run/simulate/programs.js';
+import { hasSocketPrograms } from '../run/simulate/programs.js';
 import type { Models } from '../run/simulate.js';
 import { withinAssumptions } from './fault-assumptions.js';
 import { clusterOf, drawSpan, generateFaults, generateScheduledFaults, withText } from './generate/faults.js';
@@ -127,7 +127,7 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
   // Use the expectations of the first variant, because a property test may have replaced those in the file.
   const stated = withHuntDefaults(drawn ? { ...drawn, expect: variants[0]!.expect } : listed);
   const [variant, hunting] = outlastingTimers(seed, choose, stated, models, cases.hunting, probeResults);
-  const runsPrograms = hasPrograms(variant);
+  const runsPrograms = hasSocketPrograms(variant);
   const ofPrograms = (share: keyof typeof OF_PROGRAMS) =>
     runsPrograms && chance(choose(share), OF_PROGRAMS[share]);
   const isResized = probeResults !== undefined && variant === stated && mayBeResized(variant, hunting);

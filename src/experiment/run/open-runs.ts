@@ -68,8 +68,9 @@ function withOpenRun<T>(
   entries = heapBytes() > HEAP_BYTES_MAX ? [] : entries.filter((each) => each !== known);
   const entry = known ?? { system, options, isFirst, run: new Run(scenario, models, options) };
   const result = use(entry.run);
-  // The next run resets a real server.
-  const canGoOn = scenario.timing && entry.run.canGoOn && !hasRealServer(scenario, models);
+  // The next run resets a real server, and stops the programs on standard streams.
+  const isReplaced = hasRealServer(scenario, models) || scenario.nodes.some(({ protocol }) => protocol);
+  const canGoOn = scenario.timing && entry.run.canGoOn && !isReplaced;
   if (canGoOn && (known || isFirst || count < OPEN_SEEDS_MAX)) entries.push(entry);
   if (entries.length > RUNS_MAX) {
     // The first seed of a thread may be a later one of its experiment. The file's own seed is the most likely to go on.

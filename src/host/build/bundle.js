@@ -11,7 +11,7 @@ import { resolve } from 'node:path';
 import { init, parse } from 'es-module-lexer';
 import { rolldown } from 'rolldown';
 import { transformSync } from 'rolldown/utils';
-import { bundleRuntime } from '../programs/bundle-runtime.js';
+import { bundleRuntime, UNUSED_BY_MEMFS } from '../programs/bundle-runtime.js';
 import { licencesOf } from './licences.js';
 
 const FOLDER = 'dist/bundle';
@@ -43,6 +43,12 @@ const licences = {
     const modules = [...Object.values(files).flatMap(({ moduleIds = [] }) => moduleIds), ...runtime.modules];
     this.emitFile({ type: 'asset', fileName: 'LICENSES.txt', source: licencesOf(modules) });
   },
+};
+
+const withoutUnused = {
+  name: 'without unused packages',
+  resolveId: { filter: { id: UNUSED_BY_MEMFS }, handler: () => '\0unused' },
+  load: { filter: { id: /^\0unused$/ }, handler: () => '' },
 };
 
 /** Replaces each `import()` of something outside the bundle by a call of the loader's `importModule`. */
@@ -105,7 +111,7 @@ const bundle = await rolldown({
   },
   transform: { define: { 'import.meta.url': 'moduleUrl' } },
   preserveEntrySignatures: 'strict',
-  plugins: [importsByLoader, licences],
+  plugins: [withoutUnused, importsByLoader, licences],
 });
 const { output } = await bundle.generate({
   format: 'cjs',

@@ -13,6 +13,8 @@ import type { ModelFiles } from '../../scenario/source.js';
 import { moduleSources } from '../files/module-sources.js';
 import { inPackage } from '../files/version.js';
 import { BUNDLE_SUFFIX, portableBundleOf } from '../programs/bundle.js';
+import { languageOf } from '../programs/language.js';
+import { MODULE_SUFFIX, moduleOf } from '../programs/wasi/load.js';
 
 export interface Modules {
   /** The user's models. `path` is the path as written in the scenario, and `file` is the module's key in `texts`. */
@@ -29,11 +31,12 @@ export async function packModules({ own, plugins, programs }: ModelFiles): Promi
   const texts = await moduleSources([...own, ...plugins]);
   const root = commonFolder([...texts.keys()]);
   const keyOf = (file: string) => relative(root, file).split(sep).join('/');
-  const bundles = programs.map(({ path, url }, i) => ({
-    path,
-    file: `${i}${BUNDLE_SUFFIX}`,
-    text: JSON.stringify(portableBundleOf(url)),
-  }));
+  const bundles = programs.map(({ path, url }, i) => {
+    const language = languageOf(fileURLToPath(url));
+    return language === 'javascript'
+      ? { path, file: `${i}${BUNDLE_SUFFIX}`, text: JSON.stringify(portableBundleOf(url)) }
+      : { path, file: `${i}${MODULE_SUFFIX}`, text: moduleOf(url, language).bytes.toBase64() };
+  });
   const named = ({ path, url }: ModelFiles['own'][number]) => ({ path, file: keyOf(fileURLToPath(url)) });
   return {
     own: own.map(named),

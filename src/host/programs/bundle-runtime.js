@@ -8,7 +8,7 @@ const GLOBALS = {
   'abort-controller': '{ AbortController, AbortSignal }',
 };
 /** The parts of memfs that `node:fs` does not need. */
-const UNUSED = /^(@jsonjoy\.com\/fs-(print|snapshot)|glob-to-regex\.js)$/;
+export const UNUSED_BY_MEMFS = /^(@jsonjoy\.com\/fs-(print|snapshot)|glob-to-regex\.js)$/;
 
 const globals = {
   name: 'globals',
@@ -21,7 +21,7 @@ const globals = {
     bundler.onLoad({ filter: /./, namespace: 'global' }, ({ path }) => ({
       contents: `module.exports = ${GLOBALS[path] ?? `globalThis.process.getBuiltinModule('${path}')`};`,
     }));
-    bundler.onResolve({ filter: UNUSED }, ({ path }) => ({ path, namespace: 'unused' }));
+    bundler.onResolve({ filter: UNUSED_BY_MEMFS }, ({ path }) => ({ path, namespace: 'unused' }));
     bundler.onLoad({ filter: /./, namespace: 'unused' }, () => ({ contents: '' }));
   },
 };

@@ -21,6 +21,8 @@ export interface Bundle {
   readonly map: string;
   /** The path of the entry point, relative to the same folder. */
   readonly entry: string;
+  /** Whether the entry point is CommonJS, whose modules are strict only if they say so. */
+  readonly isSloppy: boolean;
   /** Optional packages that the code requires, and that are not installed. */
   readonly missing: readonly string[];
   /** The paths of the modules whose `import.meta` the code takes from the list `__metas`. */
@@ -135,6 +137,7 @@ function build(file: string): { readonly bundle: Bundle; readonly inputs: readon
         ...withLocations(code, new Set(sources)),
         map: text('.map'),
         entry,
+        isSloppy: metafile!.inputs[entry]?.format !== 'esm',
         missing,
         sources,
         packages,

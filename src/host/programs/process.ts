@@ -16,6 +16,8 @@ import {
   type Outcome,
   type ProgramFiles,
   type RunningProgram,
+  type StdioProgram,
+  type Streams,
 } from '../../model/program.js';
 import { type Bundle, isOwn } from './bundle.js';
 import { Creations, stopWatchingPromises } from './creations.js';
@@ -48,8 +50,9 @@ const STARTUP_MS = 30;
 /** A single callback that calls the runtime this often is taken to be an endless loop. */
 const CALLS_MAX = 1_000_000;
 
-export class Process implements RunningProgram, Host {
+export class Process implements RunningProgram, StdioProgram, Host {
   readonly native = native;
+  readonly isOnStdio: boolean;
   readonly hostname: string;
   readonly env: string;
   readonly entry: string;
@@ -79,7 +82,9 @@ export class Process implements RunningProgram, Host {
     readonly machine: Machine,
     private readonly code: Code,
     files: ProgramFiles,
+    private readonly streams?: Streams,
   ) {
+    this.isOnStdio = streams !== undefined;
     this.hostname = machine.host;
     this.env = JSON.stringify({ HOSTNAME: machine.host, ...machine.env });
     this.entry = code.bundle.entry;
@@ -110,6 +115,15 @@ export class Process implements RunningProgram, Host {
     this.gaps.recent = undefined;
     if (this.isAlive) this.realm.turn(callback);
     stopWatchingPromises();
+    this.streams?.paused();
+  }
+
+  input(text: string): void {
+    this.turn((guest) => guest.input(text));
+  }
+
+  end(): void {
+    this.isAlive = false;
   }
 
   request(request: Request, host: string, respond: (outcome: Outcome) => void): void {
@@ -215,9 +229,17 @@ export class Process implements RunningProgram, Host {
     const gap = this.gaps.isEmpty ? undefined : this.gaps.printed(args.map(textOrStack).join(' '));
     if (gap !== undefined && this.machine.origin !== undefined) this.giveUp(gap);
     if (!this.isAlive || !this.machine.isLogging) return;
-    const text = `prints: ${tidy(format(...args))}`;
+    const text = format(...args);
     // Web frameworks catch what a handler throws, and print it.
-    this.machine.log({ text, level: args.some(hasStack) ? 'failure' : 'output' });
+    const level = args.some(hasStack) ? 'failure' : 'output';
+    if (this.streams) this.streams.writeError(`${text}\n`);
+    else this.machine.log({ text: `prints: ${tidy(text)}`, level });
+  }
+
+  output(content: string | readonly unknown[]): void {
+    const isText = typeof content === 'string';
+    if (this.streams === undefined) this.print(isText ? ['%s', content] : content);
+    else if (this.isAlive) this.streams.writeOutput(isText ? content : `${format(...content)}\n`);
   }
 
   frames(sites: readonly NodeJS.CallSite[]): string[] {
@@ -260,6 +282,7 @@ export class Process implements RunningProgram, Host {
     if (this.gaps.recent !== undefined) this.giveUp(`${this.gaps.recent}, and then exits`);
     if (!this.isAlive) return;
     this.isAlive = false;
+    this.streams?.ended(`exited with code ${code}`);
     this.machine.log({ text: `exits with code ${code}`, level: 'lifecycle' });
     this.machine.exit();
   }

@@ -5,6 +5,7 @@ import { estimable, ruled, settings } from '../../language/setting.js';
 import { DEFECTS } from '../../sim/deployments/defects.js';
 import { LIFECYCLE } from '../../sim/deployments/lifecycle.js';
 import { POD } from '../../sim/pods/resources.js';
+import { TOPOLOGY_NAMES } from '../../sim/programs/maelstrom/topology.js';
 import { CLOCK, DISK } from '../../sim/world/hardware.js';
 import { CONNECTIONS } from '../../sim/world/server-connections.js';
 import { TRAFFIC_OF_NODES } from '../../sim/world/wire/sizes.js';
@@ -40,7 +41,19 @@ export const NODE = settings({
     kind: 'text',
     expected: 'the path of a program, such as ./src/server.ts',
     optional: true,
-    doc: 'A TypeScript or JavaScript file that the nodes run in place of a model, such as ./src/server.ts. It exports a fetch handler.',
+    doc: 'The program that the nodes run in place of a model: a TypeScript or JavaScript file such as ./src/server.ts, a WASI module such as ./node.wasm, or a folder of Go source.',
+  }),
+  protocol: estimable({
+    kind: 'choice',
+    options: ['maelstrom'],
+    optional: true,
+    doc: 'With `maelstrom`, the program exchanges lines of JSON on its standard input and output, by the protocol of Maelstrom. WASI modules and Go programs always do. Otherwise a JavaScript program uses HTTP or TCP.',
+  }),
+  topology: estimable({
+    kind: 'choice',
+    options: TOPOLOGY_NAMES,
+    optional: true,
+    doc: 'The neighbours that a program with `protocol: maelstrom` is told in a `topology` message, after each `init`.',
   }),
   env: estimable(
     ruled('The environment variables of a program.', {

@@ -72,7 +72,7 @@ function programAt(context: ScenarioContext, node: Node, path: string, models: K
   const model = models.get(node.text);
   if (model?.program !== undefined) return model;
   context.report(node, path, {
-    expected: 'a TypeScript or JavaScript file',
+    expected: 'a TypeScript or JavaScript file, a WASI module or a folder of Go source',
     received: received(node),
     hint: isPath(node.text)
       ? 'the path is relative to the scenario file; the browser page cannot run programs'
@@ -117,6 +117,21 @@ export function readEnv(
   );
 }
 
+/** Returns the protocol of a program on standard streams, and refuses the keys that need one elsewhere. */
+export function readProtocol(
+  context: ScenarioContext,
+  { node, values }: NodeSection,
+  path: string,
+  { program }: AnyModel,
+): NodeGroup['protocol'] {
+  const protocol = program && (program.start === undefined ? 'maelstrom' : values.protocol);
+  const hint = program ? 'add protocol: maelstrom' : 'only a group with code has this key';
+  for (const key of protocol ? [] : (['protocol', 'topology'] as const))
+    if (values[key] !== undefined)
+      context.report(node(key)!, join(path, key), { expected: `no ${key}`, received: values[key], hint });
+  return protocol;
+}
+
 export function checkDriver(
   context: ScenarioContext,
   { node }: Section<typeof CLIENT>,
@@ -125,7 +140,13 @@ export function checkDriver(
 ): void {
   const driver = node('driver');
   if (driver === undefined) return;
-  programAt(context, driver, join(path, 'driver'), models);
+  const program = programAt(context, driver, join(path, 'driver'), models)?.program;
+  if (program !== undefined && program.start === undefined)
+    context.report(driver, join(path, 'driver'), {
+      expected: 'a TypeScript or JavaScript file',
+      received: received(driver),
+      hint: 'a WASI module or a Go program runs only as the code of a node',
+    });
   const hint = 'a script sends its statements directly to a model';
   if (node('script') !== undefined)
     context.report(driver, join(path, 'driver'), {

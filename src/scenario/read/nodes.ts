@@ -43,7 +43,7 @@ import { readFiles } from './files.js';
 import { checkForwardingLoops, deliveriesIn, forwardersIn, serversBehind } from './forwarding.js';
 import { readClientKeys } from './key-classes.js';
 import { completeGroups, readLifecycle } from './lifecycle.js';
-import { checkDriver, type KnownModels, readEnv, readModel } from './model.js';
+import { checkDriver, type KnownModels, readEnv, readModel, readProtocol } from './model.js';
 import { reportInapplicable } from './no-effect.js';
 import { readParams, visible } from './params.js';
 import { readPrice, type TrafficPrices } from './price.js';
@@ -315,6 +315,7 @@ export function readNodes(
       count,
       params,
       env,
+      protocol: readProtocol(context, section, path, model),
       calls,
       connections,
       ...readFiles(context, section, path),

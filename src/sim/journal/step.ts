@@ -63,6 +63,8 @@ export interface Step {
   readonly sent: Flight[];
   /** The values that the node passed to `ctx.track`, such as its new role. */
   readonly marks: string[];
+  /** What a program has printed, or done to its files. */
+  readonly notes: string[];
   /** The rules that a monitor found violated after this step. */
   readonly violated: string[];
 }

@@ -64,6 +64,7 @@ export class JournalledWorld extends World {
         if (flight !== undefined) this.record(to, { kind: 'miss', flight }, flight.step);
       },
       mark: (node, _, text) => this.marked(node, text),
+      note: (node, text) => void (this.running?.node === node && this.running.notes.push(text)),
     };
     super({ ...options, trace });
   }
@@ -194,6 +195,7 @@ export class JournalledWorld extends World {
       changes: [],
       sent: [],
       marks: [],
+      notes: [],
       violated: [],
     };
     const { length } = this.violations;

@@ -68,6 +68,8 @@ export class NodeMachine implements Machine, Owner {
     readonly node: Node,
     readonly env: Machine['env'],
     private readonly usage: Usage,
+    /** Such a node exchanges ordinary messages, so its log belongs to the steps of the journal. */
+    private readonly isOnStdio = false,
   ) {
     this.host = hostName(node);
     this.isDriver = node.group.model === undefined;
@@ -194,16 +196,22 @@ export class NodeMachine implements Machine, Owner {
 
   log(line: LogLine): void {
     const { log, world } = this.platform;
-    log?.({ origin: this.origin, ...line, node: this.node.id, at: world.kernel.now });
+    if (this.isOnStdio) world.trace?.note?.(this.node.id, line.wholeText ?? line.text);
+    else log?.({ origin: this.origin, ...line, node: this.node.id, at: world.kernel.now });
   }
 
   exit(exception?: string): void {
+    if (exception !== undefined) this.fail(`threw ${exception}`);
     if (!this.isAlive) return;
-    const { node, platform } = this;
-    if (exception !== undefined)
-      platform.world.violate(node, 'no-exception', `${node.name} threw ${exception}`);
     this.shutDown();
-    platform.exited(node);
+    this.platform.exited(this.node);
+  }
+
+  /** Fails the run, and ends the process. `what` follows the name of the node. */
+  fail(what: string): void {
+    if (!this.isAlive) return;
+    this.platform.world.violate(this.node, 'no-exception', `${this.node.name} ${what}`);
+    this.exit();
   }
 
   giveUp(what: string): void {

@@ -6,25 +6,22 @@
  */
 import { put } from '../../kernel/collect.js';
 import { type Instant, SECOND } from '../../kernel/time.js';
-import type { Message, NodeId, Reply, Request } from '../../model/message.js';
+import type { Envelope } from '../../model/maelstrom.js';
+import type { Message, NodeId, Received, Reply, Request } from '../../model/message.js';
 import type { AnyModel } from '../../model/model.js';
-import type { Machine, Program, ProgramFiles, RunningProgram } from '../../model/program.js';
+import type { Machine, RunningProgram } from '../../model/program.js';
 import { type ServerHost, type TcpServer, tcpServer } from '../../model/tcp-server.js';
 import { CANCEL } from '../calls/request.js';
 import { exitIn } from '../world/exit.js';
 import type { Node } from '../world/node.js';
 import type { ProgramHooks, Usage } from '../world/program-hooks.js';
 import type { World } from '../world/world.js';
+import type { Deployment } from './deployment.js';
 import { NodeFiles } from './files.js';
 import { hostName, type Logged, NodeMachine, type Platform } from './machine.js';
+import { Cluster } from './maelstrom/cluster.js';
+import { MaelstromProcess } from './maelstrom/process.js';
 import { connectionOf, Sockets } from './sockets.js';
-
-/** A program with the environment variables and the files of its group. */
-export interface Deployment {
-  readonly program: Program;
-  readonly env: Machine['env'];
-  readonly files: ProgramFiles | undefined;
-}
 
 /** The time after which a supervisor restarts a program that has exited. */
 const RESTART_DELAY = SECOND;
@@ -38,6 +35,7 @@ interface Started {
 
 export class Programs implements ProgramHooks, Platform {
   readonly sockets: Sockets;
+  readonly hasSockets: boolean;
   readonly usage = new Map<string, Usage>();
   readonly uncontrolled = new Set<string>();
   active: NodeMachine | undefined;
@@ -46,6 +44,8 @@ export class Programs implements ProgramHooks, Platform {
   private seed: number | undefined;
   private readonly started = new Map<NodeId, Started>();
   private readonly servers = new Map<NodeId, NodeMachine>();
+  private readonly onStdio = new Map<NodeId, MaelstromProcess>();
+  private cluster: Cluster | undefined;
   private readonly files = new Map<NodeId, NodeFiles>();
   private readonly hosts = new Map<string, readonly NodeId[]>();
   private readonly exit: ReturnType<typeof exitIn>;
@@ -57,6 +57,7 @@ export class Programs implements ProgramHooks, Platform {
     readonly log: ((line: Logged) => void) | undefined,
   ) {
     this.sockets = new Sockets(world, (node) => this.machineOf(node));
+    this.hasSockets = deployments.values().some(({ protocol }) => protocol === undefined);
     this.exit = exitIn(world);
     world.programs = world.network.losses = world.callers.drivers = this;
   }
@@ -75,8 +76,9 @@ export class Programs implements ProgramHooks, Platform {
   }
 
   /** Completes the model of a program with the handlers that run it in this world. */
-  hosting(model: AnyModel): AnyModel {
+  hosting(model: AnyModel, group: string): AnyModel {
     if (model.program === undefined) return this.serving(model);
+    if (this.deployments.get(group)!.protocol !== undefined) return this.hostingOnStdio(model);
     const { nodes, callers } = this.world;
     const request = (_: unknown, received: Request, { self }: { readonly self: NodeId }) => {
       const node = nodes[self]!;
@@ -94,6 +96,28 @@ export class Programs implements ProgramHooks, Platform {
       );
     };
     return { ...model, init: (_, { self }) => void this.start(nodes[self]!), on: { request } };
+  }
+
+  /** The nodes exchange ordinary messages, so the rest of the simulator treats them as those of a model. */
+  private hostingOnStdio({ program: _, ...model }: AnyModel): AnyModel {
+    const { world, deployments, onStdio } = this;
+    const init: AnyModel['init'] = (_durable, { self }) => {
+      const node = world.nodes[self]!;
+      const deployment = deployments.get(node.group.name)!;
+      const groups = [...deployments].flatMap(([name, { protocol }]) => (protocol ? name : []));
+      this.cluster ??= new Cluster(world, groups);
+      const machine = put(this.servers, self, this.boot(node, deployment.env, true));
+      onStdio.set(self, new MaelstromProcess(this.cluster, machine, deployment));
+    };
+    const request = (_state: unknown, received: Request, { self }: { readonly self: NodeId }) =>
+      onStdio.get(self)!.request(received);
+    return { ...model, init, on: { request } };
+  }
+
+  handle({ id }: Node, message: Message): boolean {
+    const process = 'json' in message ? this.onStdio.get(id) : undefined;
+    process?.receive(message as Received<Envelope>);
+    return process !== undefined;
   }
 
   /** Makes a model with the trait `tcpServer` listen whenever one of its nodes starts. */
@@ -140,13 +164,13 @@ export class Programs implements ProgramHooks, Platform {
   private start(node: Node): Started {
     const { program, env, files } = this.deployments.get(node.group.name)!;
     const machine = this.boot(node, env);
-    return put(this.started, node.id, { machine, running: program.start(machine, files) });
+    return put(this.started, node.id, { machine, running: program.start!(machine, files) });
   }
 
-  private boot(node: Node, env: Machine['env']): NodeMachine {
+  private boot(node: Node, env: Machine['env'], isOnStdio = false): NodeMachine {
     const { name } = node.group;
     const usage = this.usage.get(name) ?? put(this.usage, name, { timers: new Set(), sendsTo: new Set() });
-    const machine = new NodeMachine(this, node, env, usage);
+    const machine = new NodeMachine(this, node, env, usage, isOnStdio);
     if (node.incarnation > 0) machine.log({ text: 'restarts with empty memory', level: 'lifecycle' });
     if (machine.isLogging)
       for (const loss of this.files.get(node.id)?.losses() ?? [])
@@ -214,6 +238,7 @@ export class Programs implements ProgramHooks, Platform {
     machine.shutDown();
     this.started.delete(id);
     this.servers.delete(id);
+    this.onStdio.get(id)?.stop();
   }
 
   receive(message: Message): boolean {

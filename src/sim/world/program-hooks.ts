@@ -19,6 +19,8 @@ export interface ProgramHooks {
   run(until: Instant, eventsMax: number): ReturnType<Kernel['run']>;
   /** Handles a message if it belongs to a TCP connection. This also happens while the receiver is paused or down. */
   receive(message: Message): boolean;
+  /** Passes a message to the standard input of a program, if it is meant for that. */
+  handle(node: Node, message: Message): boolean;
   /** Whether a message is a segment, which is sent again if it is `lost`. */
   retransmits(message: Message): boolean;
   /** The network has lost a message. */
@@ -27,6 +29,8 @@ export interface ProgramHooks {
   drives(from: NodeId, to: NodeId, message: Message): boolean;
   /** With `isTorn`, a part of the unsynced writes may survive. */
   crashed(node: Node, isTorn: boolean): void;
+  /** Whether a program uses connections, and so writes its own log. */
+  readonly hasSockets: boolean;
   /** The machine that ran last. */
   readonly active: { readonly node: Node; readonly origin: Origin | undefined } | undefined;
   /** Shrinking observes the writes to connections. */

@@ -40,6 +40,8 @@ export interface Tracer {
   /** A message that was due to arrive is lost on its way. */
   cutOff(from: NodeId, to: NodeId, message: Message, now: Instant): void;
   mark(node: NodeId, at: Instant, text: string): void;
+  /** Something that a program does in the current step, apart from sending messages. */
+  note?(node: NodeId, text: string): void;
 }
 
 export interface Trace extends Tracer {

@@ -387,7 +387,7 @@ export class World implements WorldCore {
     else if (model === undefined) this.callers.receive(node, message);
     else {
       this.enter(node);
-      if (!this.callers.receive(node, message))
+      if (this.programs?.handle(node, message) !== true && !this.callers.receive(node, message))
         throw new Error(`${model.name} handles no messages of kind ${message.kind}`);
       this.leave(node);
     }

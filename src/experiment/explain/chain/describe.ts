@@ -18,6 +18,7 @@ import { eventText, fateText, sentTexts } from './step-text.js';
 import { contentText, withinLength } from './value-text.js';
 
 const SENT_MAX = 6;
+const NOTES_MAX = 12;
 
 export function describe(fold: Fold, line: number, scene: Scene): ChainStep {
   const { facts, witnesses } = scene;
@@ -38,7 +39,7 @@ export function describe(fold: Fold, line: number, scene: Scene): ChainStep {
   const repeated = repetitionText(repeats, isPlural ? '' : changesText(fold.at(-1)!.changes, own));
   const times = repeats.length > 1 ? ` [${repeats.length} times]` : '';
   const sends = sendsOf(first, sent, scene).map((text) => `${isPlural ? 'send' : 'sends'} ${text}`);
-  const effects = [changed, ...sends].filter((text) => text !== '');
+  const effects = [changed, ...first.notes.slice(0, NOTES_MAX), ...sends].filter((text) => text !== '');
   const early = sent.find((flight) => scene.premature.get(flight)?.isReply);
   const answer = answerText(first, scene);
   const isWitness = witnesses.steps.includes(first);

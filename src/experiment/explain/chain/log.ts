@@ -45,7 +45,10 @@ export function writeLog(
   );
   const evidence = new Map();
   let lines = 0;
-  const logging = new Set(groups.flatMap((group) => ('env' in group || 'driver' in group ? group.name : [])));
+  const logging = new Set([
+    ...scenario.nodes.flatMap(({ name, env, protocol }) => (env && !protocol ? name : [])),
+    ...scenario.clients.flatMap(({ name, driver }) => (driver ? name : [])),
+  ]);
   const print = (at: Instant, name: string, text: () => string, world: { giveUp(why: string): void }) => {
     const isOfNode = filter.nodes.some((each) => each === name || name.startsWith(`${each}/`));
     if (filter.nodes.length > 0 && !isOfNode) return;
@@ -102,7 +105,9 @@ function stepText(step: Step, naming: Naming): string {
   const changed = changeTexts(changes.slice(0, CHANGES_MAX), nodeNames(naming, node));
   if (changes.length > CHANGES_MAX) changed.push(`${changes.length - CHANGES_MAX} more changes`);
   const lost = lostText(step, nodeNames(naming, node));
-  const effects = [lost, changed.join(', '), ...sends].filter((text) => text !== '').join('; ');
+  const effects = [lost, changed.join(', '), ...step.notes, ...sends]
+    .filter((text) => text !== '')
+    .join('; ');
   return `${eventText(step, naming)}${note}${effects === '' ? '' : `: ${effects}`}`;
 }
 

@@ -25,7 +25,7 @@ export function merged(steps: readonly Step[]): { all: Merged[]; byId: ReadonlyM
   /** For each node, the last merged step that changed its state. Merging must not reorder changes. */
   const changedAt = new Map<NodeId, number>();
   for (const step of steps) {
-    const { id, node, at, event, cause = -1, changes, sent, marks, violated } = step;
+    const { id, node, at, event, cause = -1, changes, sent, marks, notes, violated } = step;
     const source = byId.get(cause);
     const isWork =
       ['local', 'resume', 'timer'].includes(event.kind) &&
@@ -38,6 +38,7 @@ export function merged(steps: readonly Step[]): { all: Merged[]; byId: ReadonlyM
       for (const change of changes) compose(source.changes, change);
       source.sent.push(...sent);
       source.marks.push(...marks);
+      source.notes.push(...notes);
       source.violated.push(...violated);
       source.until = at;
       source.state = step.state ?? source.state;
@@ -48,6 +49,7 @@ export function merged(steps: readonly Step[]): { all: Merged[]; byId: ReadonlyM
         changes: [...changes],
         sent: [...sent],
         marks: [...marks],
+        notes: [...notes],
         violated: [...violated],
         until: at,
         source,

@@ -39,7 +39,7 @@ export class ModelLog {
   constructor(private readonly log: (line: Line) => void) {}
 
   add(step: Step, run: Run): void {
-    if (run.programs === undefined) return;
+    if (!run.programs?.hasSockets) return;
     const { model } = run.nodes[step.node]!.group;
     const { active } = run.programs;
     const isModel = model !== undefined && model.program === undefined;

@@ -12,7 +12,7 @@ import type { Merged } from './merge.js';
 import { protocolChanges, protocolFieldsOf, protocolPart } from './protocol-state.js';
 import type { Scene } from './scene.js';
 import { eventText } from './step-text.js';
-import { changeTexts, contentText, valueText, withinLength, withRanges } from './value-text.js';
+import { changeTexts, contentText, fieldsIn, valueText, withinLength, withRanges } from './value-text.js';
 
 interface Piece {
   readonly text: string;
@@ -54,6 +54,7 @@ export function oneLine(
         ),
         piece(changeTexts([change], names)[0]!, Math.min(WEIGHT.former, weightOf(change, own, scene))),
       ]);
+  for (const note of step.notes) changes.push([piece(note, WEIGHT.usual)]);
   const fields = fieldsOf(step, own, scene).map((each) => [each]);
   const sends = sendsOf(sent, scene);
   const kind = messageOf(step)?.kind ?? '';
@@ -112,11 +113,8 @@ function weightOf(change: Change, all: readonly Change[], { isDisputed }: Scene)
 
 function entriesOf(message: Message, node: NodeId, { nodes }: Scene): (readonly [string, unknown])[] {
   const declared = protocolFieldsOf(node, nodes);
-  return Object.entries(message)
-    .filter(
-      ([name, value]) =>
-        value !== undefined && (declared?.includes(name) ?? !['kind', 'from'].includes(name)),
-    )
+  return Object.entries(declared ? message : fieldsIn(message))
+    .filter(([name, value]) => value !== undefined && (declared?.includes(name) ?? true))
     .map(([name, value]) => [name, protocolPart(value, declared)]);
 }
 

@@ -2,7 +2,8 @@
 
 import { formatInstant } from '../../../analysis/format.js';
 import { STEP_LENGTH_MAX } from '../../../analysis/results/chain-limits.js';
-import type { Message, Reply, RequestSpec } from '../../../model/message.js';
+import type { Envelope } from '../../../model/maelstrom.js';
+import type { Message, Received, Reply, RequestSpec } from '../../../model/message.js';
 import { isObject, Omitted } from '../../../sim/journal/mirror.js';
 import type { Change, PathPart } from '../../../sim/journal/step.js';
 import { type NodeNames, numericKey, wordsOf } from '../../run/node-names.js';
@@ -41,8 +42,15 @@ export function messageText(message: Message, names: NodeNames): string {
 export function contentText(message: Message, names: NodeNames, depth = 0): string {
   if (message.kind === 'request' && isOperation(message)) return operationText(message, names);
   if (message.kind === 'reply') return replyText(message as Reply, names);
-  const { kind: _, from: __, ...fields } = message as Message & { readonly from?: unknown };
-  return fieldsText(fields, names, depth);
+  return fieldsText(fieldsIn(message), names, depth);
+}
+
+/** The content of a message, without the fields that only route it. */
+export function fieldsIn(message: Message): object {
+  const { kind: _, from: __, ...fields } = message as Partial<Received<Envelope>>;
+  if (!('src' in fields && fields.json)) return fields;
+  const { type: _type, msg_id: _id, in_reply_to: _request, ...body } = fields.json;
+  return body;
 }
 
 function operationText({ f, name = f, key, value }: RequestSpec, names: NodeNames): string {

@@ -89,6 +89,8 @@ const COUNTERS = new Set([
   'parent',
   'left',
   'duplicated',
+  'msg_id',
+  'in_reply_to',
 ]);
 /** Longer lists, such as logs, are compared only by their length. */
 const ITEMS_MAX = 4;

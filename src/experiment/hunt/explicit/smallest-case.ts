@@ -8,7 +8,7 @@ import { nodeName } from '../../../sim/world/node.js';
 import { wordsIn } from '../../explain/chain/disputed-values.js';
 import { hasRealServer } from '../../run/determinism/unrepeatable-runs.js';
 import { isSameData } from '../../run/same-data.js';
-import { hasPrograms } from '../../run/simulate/programs.js';
+import { hasPrograms, hasSocketPrograms } from '../../run/simulate/programs.js';
 import { withClients, withoutGroups } from '../candidates/parts.js';
 import { numbersNamed, renumbered } from '../candidates/refer.js';
 import { shorterRuns } from '../candidates/times.js';
@@ -44,7 +44,7 @@ export function smallest(
   let best = first;
   const isOver = () => operationsIn(best) <= operationsEnough || !mayRun(share);
   let parts = PARTS_FIRST;
-  const matchings: readonly Matching[] = hasPrograms(first.scenario) ? ['operation'] : MATCHINGS;
+  const matchings: readonly Matching[] = hasSocketPrograms(first.scenario) ? ['operation'] : MATCHINGS;
   const accepts = (candidate: Steered, faultsMax: number): boolean =>
     matchings.some((matching) => {
       const next = isOver() ? undefined : run(candidate, matching);

@@ -155,7 +155,7 @@ function targetOf(scenario: Scenario, group: NodeGroup, model: AnyModel, known: 
     goneMax,
     lingers,
     ...(scenario.expect.some(({ kind }) => kind === 'eventually') && { isGoneByCrash: true }),
-    runsProgram: group.env !== undefined,
+    runsProgram: group.env !== undefined && group.protocol === undefined,
     hasOwnModel: hasOwnModel(group),
     readsWallClock,
     syncsDisk,

@@ -102,7 +102,7 @@ export function buildWorld(
           isDisturbed: isDisturbed(scenario, group.name),
           bounded,
         }) ??
-        programs?.hosting(model) ??
+        programs?.hosting(model, group.name) ??
         model,
       params: compileParams(world, group, model.params as Record<string, ParamSpec>, numbers),
       conditions: conditionsOf(model, group.params, group.count),

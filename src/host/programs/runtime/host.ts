@@ -54,6 +54,10 @@ export interface Host {
   withStore<T>(store: unknown, run: (() => T) | undefined): T | undefined;
   /** Logs the arguments of a console method. */
   print(args: readonly unknown[]): void;
+  /** Whether the program communicates through its standard streams. Otherwise its standard output is a log. */
+  readonly isOnStdio: boolean;
+  /** Writes the arguments of `console.log`, or else a text, to the standard output. */
+  output(content: string | readonly unknown[]): void;
   frames(sites: readonly NodeJS.CallSite[]): readonly string[];
   /** Ends the run as inconclusive. `what` is the reason, phrased to follow the name of the node. */
   stop(what: string, sites: readonly NodeJS.CallSite[]): void;
@@ -175,6 +179,8 @@ export interface Guest {
   fetchData(id: number, bytes: string, isComplete: boolean): void;
   fetchError(id: number, code: string): void;
   socketEvent(id: number, event: SocketEvent): void;
+  /** Appends to the standard input. */
+  input(text: string): void;
   /** Calls the driver's function `f`. `call` is a JSON list of the key, the value, the URL and the operation's id. */
   drive(id: number, f: string, call: string): void;
 }

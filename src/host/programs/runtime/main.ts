@@ -4,9 +4,10 @@ import { socketEvent } from './connections.js';
 import { fetchData, fetchError, fetchResponse } from './fetch.js';
 import { installGlobals } from './globals.js';
 import type { Guest, Main } from './host.js';
-import { fire, hasTicks, runTicks, uncaught, unhandled } from './loop.js';
+import { fire, guarded, hasTicks, runTicks, uncaught, unhandled } from './loop.js';
 import { builtin } from './modules/index.js';
 import { createRequire, required } from './modules/require.js';
+import { stdinOf } from './modules/stdin.js';
 import { drive, listen, request, requestAborted } from './serve.js';
 
 type Exports = Record<string, unknown>;
@@ -32,7 +33,7 @@ async function run(main: Main, isDriver: boolean): Promise<void> {
   await undefined;
   const exported = (exports: Exports) => {
     program = exports;
-    if (!isDriver) listen(exports);
+    if (!isDriver && !system.isOnStdio) listen(exports);
   };
   try {
     await main(exported, builtin, system.located.map(metaOf), createRequire(builtin), required);
@@ -52,6 +53,7 @@ export const guest: Guest = {
   fetchData,
   fetchError,
   socketEvent,
+  input: (text) => guarded(() => stdinOf(builtin).push(text)),
   start(main, isDriver) {
     started = run(main, isDriver);
   },

@@ -60,7 +60,7 @@ function fsync(fd: number): void {
 }
 
 function write(name: string, fd: number, ...args: unknown[]): unknown {
-  if (fd === 1 || fd === 2) return writeOutput([args[0] as string].flat());
+  if (fd === 1 || fd === 2) return writeOutput(fd, [args[0] as string].flat());
   const flags = isWritable(fd) ? disk().fileOf(fd, 'write').flags : 0;
   if ((flags & O_ACCMODE) === 0) throw failure('EBADF', 'write');
   const count = route(name, fd, ...args);

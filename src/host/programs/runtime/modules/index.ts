@@ -10,6 +10,7 @@ import { bufferModule } from './buffer.js';
 import { eventsModule } from './events.js';
 import { USER } from './process.js';
 import { createRequire } from './require.js';
+import { readlineModule } from './stdin.js';
 import { streamModule } from './stream.js';
 import { zlibModule } from './zlib.js';
 
@@ -185,6 +186,8 @@ const MODULES: Readonly<Record<string, () => object>> = {
   'path/posix': () => builtin('path'),
   perf_hooks: () => ({ performance: globalThis.performance }),
   querystring: () => borrowed(native.querystring, words('decode encode escape parse stringify unescape')),
+  readline: () => readlineModule(builtin),
+  'readline/promises': () => readlineModule(builtin),
   stream: () => builtin('buffer') && streamModule(),
   'stream/promises': () => Reflect.get(builtin('stream'), 'promises'),
   'stream/web': () => ({ ...streams(), ReadableStreamTee }),

@@ -14,6 +14,7 @@ import {
 import { uptime } from '../clock.js';
 import { FOLDER } from '../host.js';
 import { hooks, nextTick } from '../loop.js';
+import { stdinOf } from './stdin.js';
 
 const VERSION = '26.15.1';
 /** An ordinary user, and not root. */
@@ -36,11 +37,21 @@ function print(...args: unknown[]): void {
   system.print(args);
 }
 
+function log(...args: unknown[]): void {
+  countCall();
+  system.output(args);
+}
+
+function writeTo(fd: number, text: string): void {
+  countCall();
+  if (fd === 1) system.output(text);
+  else system.print(['%s', text]);
+}
+
 export const createConsole = () => ({
+  ...Object.fromEntries(['warn', 'error', 'trace'].map((name) => [name, print])),
   ...Object.fromEntries(
-    ['log', 'info', 'warn', 'error', 'debug', 'trace', 'table', 'group', 'groupCollapsed', 'dirxml'].map(
-      (name) => [name, print],
-    ),
+    ['log', 'info', 'debug', 'table', 'group', 'groupCollapsed', 'dirxml'].map((name) => [name, log]),
   ),
   ...Object.fromEntries(
     'clear count countReset groupEnd profile profileEnd time timeEnd timeLog timeStamp'
@@ -64,9 +75,9 @@ export const createPerformance = () => ({
 });
 
 /** The part of `node:fs` with which loggers such as pino write to the standard output. */
-export function writeOutput(chunks: readonly (string | Uint8Array)[]): number {
+export function writeOutput(fd: number, chunks: readonly (string | Uint8Array)[]): number {
   const bytes = native.Buffer.concat(chunks.map((chunk) => native.Buffer.from(chunk)));
-  print('%s', String(bytes));
+  writeTo(fd, String(bytes));
   return bytes.length;
 }
 
@@ -86,15 +97,17 @@ export function createProcess(builtin: (name: string) => unknown): object {
     Object.assign(new Emitter(), stubs(fd === 1 ? 'process.stdout' : 'process.stderr', OF_SOCKETS), {
       fd,
       write(text: unknown, ...more: unknown[]) {
-        print('%s', String(text));
+        writeTo(fd, String(text));
         const done = more.at(-1);
         if (typeof done === 'function') nextTick(() => done());
         return true;
       },
     });
+  const withoutInput = () =>
+    stubs('process.stdin (without protocol: maelstrom)', `${OF_SOCKETS} ${EMITTER_METHODS}`);
   defineLazy(process, 'stdout', output(1), true);
   defineLazy(process, 'stderr', output(2), true);
-  defineLazy(process, 'stdin', () => stubs('process.stdin', `${OF_SOCKETS} ${EMITTER_METHODS}`), true);
+  defineLazy(process, 'stdin', () => (system.isOnStdio ? stdinOf(builtin) : withoutInput()), true);
   return Object.assign(process, {
     ...stubs('process', STUBS),
     env: JSON.parse(system.env),
