@@ -6,6 +6,7 @@ import { afterAll } from 'vitest';
 import { simulate } from '../../src/experiment/run/simulate.js';
 import { loadScenario } from '../../src/host/testing/load.js';
 import type { Runnable } from '../../src/host/testing/run.js';
+import type { Step } from '../../src/sim/journal/step.js';
 import { linkPackages } from './packages.js';
 
 type Files = Readonly<Record<string, string>>;
@@ -37,4 +38,15 @@ export function logged({ scenario, models }: Runnable, seed = '1') {
   };
   const { record } = simulate(scenario, models, { seed, journal: { from: 0, to: 0, add() {}, log } });
   return { record, printed, printedAtMs, operations: record.clients[0]?.operations ?? [] };
+}
+
+/** Runs programs on standard streams once. `printed` holds their standard error. */
+export function stepped({ scenario, models }: Runnable, seed = '1') {
+  const steps: Step[] = [];
+  const journal = { from: 0, to: Infinity, add: (step: Step) => steps.push(step), log() {} };
+  const { record } = simulate(scenario, models, { seed, journal });
+  const printed = steps.flatMap(({ notes }) =>
+    notes.flatMap((note) => /^prints: (.*)/.exec(note)?.[1] ?? []),
+  );
+  return { record, steps, printed, failure: record.violations[0]?.explanation ?? record.stopped };
 }

@@ -43,8 +43,10 @@ export function readlineModule(builtin: Builtin): object {
       close,
       pause: control('pause'),
       resume: control('resume'),
-      async *[Symbol.asyncIterator]() {
-        for await (const [line] of events.on(reader, 'line', { close: ['close'] })) yield line;
+      [Symbol.asyncIterator]() {
+        const lines = new (builtin('stream') as typeof Streams).Readable({ objectMode: true, read() {} });
+        reader.on('line', (line) => lines.push(line)).once('close', () => lines.push(null));
+        return lines[Symbol.asyncIterator]();
       },
     });
   }
