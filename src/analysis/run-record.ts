@@ -205,6 +205,10 @@ export interface ClientRecord {
   readonly unseenWriters?: readonly { readonly name: string; readonly store: string }[];
   /** In place of a whole history: the start and then the latency of each operation, which is `Infinity` if it failed. */
   readonly timings?: readonly number[];
+  /** With a `workload`: the messages so far from and to these clients, and those between nodes. */
+  readonly messages?: { readonly clients: number; readonly servers: number };
+  /** Set if the final reads went to each node in turn. */
+  readonly readsNodes?: true;
 }
 
 /** See `metrics/outages.ts` for the definition. */

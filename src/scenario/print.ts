@@ -343,6 +343,7 @@ export function clientTree(
     ...printPolicy({ like: group.like, timeout: group.timeout }, { like: 'none' }),
     ...(target && hasEqualNodes(target) && !group.sessions && printPolicy({ balance: group.balance })),
     ...printPolicy(group, group.sessions ? SESSION_DEFAULTS : defaultsFor(CLIENT_DEFAULTS, target, called)),
+    ...(group.workload && { count: group.count, ...printPolicy({ balance: group.balance }) }),
     until:
       group.until === duration && !timing?.ending.includes(group.name)
         ? undefined

@@ -8,6 +8,7 @@ import type { AnyModel } from '../model/model.js';
 import type { MeasuresSpec } from '../model/params.js';
 import type { Placement } from './places/placement.js';
 import type { Region } from './places/regions.js';
+import type { WorkloadName } from './workload/maelstrom/index.js';
 
 /**
  * A group as parsed from the scenario file. A property that failed to parse is `undefined`, and later checks skip it.
@@ -57,6 +58,8 @@ export interface Group {
   readonly object: string | undefined;
   /** For clients: the classes that their keys belong to. */
   readonly keyClasses?: readonly string[];
+  /** For clients: their Maelstrom workload. */
+  readonly workload?: WorkloadName | undefined;
   /** For clients: whether they stay connected. */
   readonly hasSessions?: boolean;
   /** For clients: whether they have `keys: own`. */

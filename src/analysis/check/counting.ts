@@ -18,6 +18,7 @@ import {
 } from './counting/checker.js';
 import { counter } from './counting/counter.js';
 import { delivery } from './counting/delivery.js';
+import { echo } from './counting/echo.js';
 import { kafka } from './counting/kafka.js';
 import { longFork } from './counting/long-fork.js';
 import { pnCounter } from './counting/pn-counter.js';
@@ -44,6 +45,7 @@ const CHECKERS: { readonly [name in CountingCheckerName]: CountingChecker } = {
   comments: causalReverse,
   bank,
   kafka,
+  echo,
   ...byDeliveryName(delivery),
   lag: delivery('lag'),
 };

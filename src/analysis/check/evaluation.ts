@@ -83,6 +83,8 @@ export interface CheckedClients {
   /** The timeout of each attempt. `attempts` is the maximum number of attempts. */
   readonly timeout: Duration;
   readonly attempts: number;
+  /** The name of its Maelstrom workload, if any. */
+  readonly workload?: string | undefined;
   /** The operations that are transactions, by name. */
   readonly transactions?: Readonly<Record<string, { readonly kind: string; readonly stock?: number }>>;
 }

@@ -139,12 +139,16 @@ export function evaluateCounting(
   client: string,
   evidence: HistoryEvidence,
 ): Evaluation {
-  return evaluateHistory(client, evidence, (_, history): Outcome => {
-    const own = checker === 'pn-counter' ? withFinal(history, client) : history.map(operationOf);
-    const explanation = checker === 'kafka' ? wrongResultIn(own) : undefined;
+  return evaluateHistory(client, evidence, ({ workload }, history): Outcome => {
+    // The history of a workload already has Jepsen's form, and its own final reads.
+    const isComplete = workload !== undefined;
+    const isPlainLog = checker === 'kafka' && !isComplete;
+    const own =
+      checker === 'pn-counter' && !isComplete ? withFinal(history, client) : history.map(operationOf);
+    const explanation = isPlainLog ? wrongResultIn(own) : undefined;
     if (explanation !== undefined) return { verdict: 'inconclusive', checked: 0, explanation, window: [] };
-    const operations = checker === 'kafka' ? own.map(asKafkaStep) : own;
-    const result = checkCounting(operations, checker, { seeks: true });
+    const operations = isPlainLog ? own.map(asKafkaStep) : own;
+    const result = checkCounting(operations, checker, { seeks: isPlainLog, isComplete });
     const [failure] = result.failures;
     const outcome = withIndices({ ...result, ...(failure !== undefined && { failure }) }, operations);
     return { ...outcome, isIdle: result.verdict === 'inconclusive' && result.isIdle };

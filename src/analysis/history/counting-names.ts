@@ -28,6 +28,7 @@ export const COUNTING_CHECKER_NAMES = [
   'comments',
   'bank',
   'kafka',
+  'echo',
   ...DELIVERY_NAMES,
   'lag',
 ] as const;
@@ -41,7 +42,7 @@ export const COUNTING_FUNCTIONS: { readonly [name in CountingCheckerName]: reado
   queue: ['enqueue', 'dequeue', 'drain'],
   'total-queue': ['enqueue', 'dequeue', 'drain'],
   set: ['add', 'read'],
-  'set-full': ['add', 'read'],
+  'set-full': ['add', 'broadcast', 'read'],
   counter: ['add', 'inc', 'dec', 'read'],
   'pn-counter': ['add', 'inc', 'dec', 'read'],
   'unique-ids': ['generate'],
@@ -50,6 +51,7 @@ export const COUNTING_FUNCTIONS: { readonly [name in CountingCheckerName]: reado
   comments: ['write', 'read'],
   bank: ['transfer', 'read'],
   kafka: ['send', 'poll', 'assign', 'subscribe'],
+  echo: ['echo'],
   ...byDeliveryName(() => BROKER_OPERATIONS),
   lag: BROKER_OPERATIONS,
 };
@@ -62,6 +64,7 @@ export const EXPECTED_COUNTING_CHECKERS = [
   'total-queue',
   'unique-ids',
   'kafka',
+  'echo',
 ] as const;
 
 export type ExpectedCountingChecker = (typeof EXPECTED_COUNTING_CHECKERS)[number];

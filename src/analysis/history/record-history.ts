@@ -52,7 +52,8 @@ function eventsOf(client: string, op: Operation, isWriteOnce: boolean): Placed[]
     };
     return [{ event, position: op.start }];
   }
-  const isTransaction = key === undefined && isSteps(input);
+  // The operations of a log have the form of transactions, but keep their names.
+  const isTransaction = key === undefined && isSteps(input) && !['send', 'poll'].includes(op.f);
   const f = isTransaction ? 'txn' : op.f;
   const keyed = (value: Json): Json =>
     key !== undefined ? [key, value] : isSteps(value) ? plainReads(value) : value;
@@ -87,5 +88,5 @@ function eventsOf(client: string, op: Operation, isWriteOnce: boolean): Placed[]
  * Reads complete with the value read, writes with the value written, as in Jepsen. A write to a write-once register may
  * return another value.
  */
-const completedValue = ({ f, input, output }: Operation, isWriteOnce: boolean): Json =>
-  f === 'read' || input === null || (isWriteOnce && output !== null) ? output : input;
+const completedValue = ({ f, key, input, output }: Operation, isWriteOnce: boolean): Json =>
+  f === 'read' || input === null || ((isWriteOnce || key === undefined) && output !== null) ? output : input;

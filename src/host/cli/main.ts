@@ -3,6 +3,7 @@ import './node-version.js'; // must be first
 import { CommanderError } from 'commander';
 import { printError } from '../files/terminal.js';
 import { EXIT } from './exit.js';
+import { asMaelstromExit } from './maelstrom/options.js';
 import { withDeclaredSpellings } from './option-spellings.js';
 import { program } from './program.js';
 import { mistakeOf } from './user-errors.js';
@@ -39,4 +40,7 @@ export const finished = program
   .parseAsync(withDeclaredSpellings(program, process.argv.slice(2)), { from: 'user' })
   .catch((error) => {
     process.exitCode = failed(error);
+  })
+  .then(() => {
+    if (program.args[0] === 'maelstrom') process.exitCode = asMaelstromExit(process.exitCode);
   });

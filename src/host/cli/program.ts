@@ -9,6 +9,7 @@ import { TIME_UNITS } from '../../analysis/history/times.js';
 import { COMMANDER_OUTPUT } from '../files/terminal.js';
 import { version } from '../files/version.js';
 import { HELP_LAYOUT } from './help.js';
+import { maelstromOptions } from './maelstrom/options.js';
 import {
   instant,
   milliseconds,
@@ -379,6 +380,12 @@ program
   .option('--out <folder>', 'folder for the report of a failure', 'out')
   .option('--no-report', 'skip the report')
   .action(lazily(async () => (await import('./commands/check.js')).check));
+
+maelstromOptions(program.command('maelstrom'))
+  .description(
+    'test a program that speaks Maelstrom’s protocol, with the options and exit codes of Maelstrom',
+  )
+  .action(lazily(async () => (await import('./commands/maelstrom.js')).maelstrom));
 
 program
   .command('models')

@@ -47,7 +47,8 @@ export function unstatedKeys(scenario: Scenario, modelOf: ModelOf, isStated: IsS
         text: printKeys(keys),
         watch: { kind: 'load' },
       });
-    if (['keys', 'sessions', 'script', 'schedule'].some((key) => isStated('clients', name, key))) continue;
+    if (['keys', 'sessions', 'script', 'schedule', 'workload'].some((key) => isStated('clients', name, key)))
+      continue;
     const visits = visitsOfClients(client, scenario);
     const isChecked = [...expect, ...observe].some((each) => needsSharedKeys(each, client, scenario));
     const need = needOf(client, visits, scenario, modelOf);

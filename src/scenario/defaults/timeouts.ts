@@ -60,7 +60,8 @@ export function unstatedTimeouts(scenario: Scenario, modelOf: ModelOf, isStated:
   const ofClients = clients.flatMap((client): Unstated[] => {
     const { name, target, timeout, like } = client;
     const stated = Object.entries(client).filter(([key]) => isStated('clients', name, key));
-    if (hasTimeout({ ...programOf(like)?.policy, ...Object.fromEntries(stated) })) return [];
+    if (client.workload || hasTimeout({ ...programOf(like)?.policy, ...Object.fromEntries(stated) }))
+      return [];
     // Only a timeout moves a sticky client off a silent node, so it starts from the engine's one second.
     const called = scenario.nodes.find((each) => each.name === target);
     const least = hasStickyClients(modelOf(target), called) ? timeout : TIMEOUT_MIN;

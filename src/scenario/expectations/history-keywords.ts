@@ -12,6 +12,7 @@ import type { ConsistencyName, GuaranteeName } from '../../analysis/history/guar
 import { ok } from '../../language/expression.js';
 import { oneOf } from '../../language/suggest.js';
 import type { Group, Groups } from '../../sim/declared-groups.js';
+import { WORKLOADS } from '../../sim/workload/maelstrom/index.js';
 import { sharing, undeclaredOperations, unsupportedObject, withoutHistory } from './client-keywords.js';
 import {
   type Evidence,
@@ -97,6 +98,15 @@ function unsupportedOperation(
   group: Group,
   groups: Groups,
 ): Misuse | undefined {
+  const fitting = group.workload && WORKLOADS[group.workload].check;
+  if (fitting !== undefined || name === 'echo')
+    return fitting === name || (name === 'counter' && group.workload === 'g-counter')
+      ? undefined
+      : {
+          keyword: group.name,
+          expected: `clients with a workload that ${name} can check`,
+          hint: fitting ? `use ${fitting}(${group.name}) for ${group.workload}` : 'add workload: echo',
+        };
   // Simulated clients keep no position in a log, so they neither assign nor subscribe.
   const known = name === 'kafka' ? ['send', 'poll'] : COUNTING_FUNCTIONS[name];
   for (const { name: other, operations = [], checkedAs = [] } of sharing(group, groups)) {
@@ -151,6 +161,7 @@ const COUNTING_CHECKERS = [
     'kafka',
     'Each key is a log that loses, duplicates and reorders no message, as in Jepsen’s Kafka workload. A `send` returns the offset of its value. A `poll` returns consecutive messages from any offset on, as a list of `[offset, value]`.',
   ),
+  counting('echo', 'Each reply has the payload of its request. It checks clients with `workload: echo`.'),
 ];
 
 const CONSISTENCY = [

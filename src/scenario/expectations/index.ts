@@ -2,6 +2,7 @@
 
 import { type Evaluation, evaluation } from '../../analysis/check/evaluation.js';
 import { evaluateWithFinalReads } from '../../analysis/check/final-reads.js';
+import { evaluateWorkload } from '../../analysis/check/workload.js';
 import { WHOLE_SYSTEM } from '../../analysis/cost.js';
 import { formatQuantile } from '../../analysis/format.js';
 import { quantileHint, quantileNamed } from '../../kernel/text.js';
@@ -49,6 +50,7 @@ import { SCRIPT_EXPECTATIONS } from './script.js';
 import { isOfSeries, joinEdge, readSeries, resolveSeries, SERIES_SHORT_FORMS, series } from './series.js';
 import { staleness } from './staleness.js';
 import { splitWindow, WINDOW_EXAMPLE } from './windowed.js';
+import { WORKLOAD_STATISTICS } from './workload-statistics.js';
 import { readWorstKey, type WorstKey, worstKey } from './worst-key.js';
 import { inEvery } from './worst-window.js';
 
@@ -62,6 +64,7 @@ const BUILT_IN = [
   ...HISTORY_EXPECTATIONS,
   ...ISOLATION_EXPECTATIONS,
   ...SCRIPT_EXPECTATIONS,
+  ...WORKLOAD_STATISTICS,
   staleness,
   erasure,
   progress,
@@ -255,11 +258,7 @@ export function evaluate(expectation: Expectation, evidence: Evidence): Evaluati
   if (expectation.kind === 'measured')
     return evaluateMeasured(expectation, metricsIn(expectation, evidence.record.measures));
   const [keyword, spec] = keywordOf(EXPECTATION_KEYWORDS, expectation);
-  const evaluated: Evaluation | undefined = keyword.finalReads
-    ? evaluateWithFinalReads(keyword.finalReads, keyword.groupOf(spec), evidence.record, (record) =>
-        keyword.evaluate(spec, { ...evidence, record }),
-      )
-    : keyword.evaluate(spec, evidence);
+  const evaluated: Evaluation | undefined = evaluateKeyword(keyword, spec, evidence);
   if (evaluated?.verdict === undefined)
     throw new UsageError(`evaluate of the expectation ${keyword.name} must return an evaluation(…)`);
   if (evaluated.verdict !== 'pass') return evaluated;
@@ -275,6 +274,17 @@ export function evaluate(expectation: Expectation, evidence: Evidence): Evaluati
     doubts.flatMap((doubt) => doubt(passed, evidence) ?? []),
   );
   return (isPerformance ? undefined : vacuous(evidence)) ?? doubted ?? evaluated;
+}
+
+function evaluateKeyword(keyword: AnyExpectation, spec: object, evidence: Evidence): Evaluation {
+  const group = keyword.groupOf(spec);
+  const evaluateOn = (record: Evidence['record']) => keyword.evaluate(spec, { ...evidence, record });
+  const hasWorkload = evidence.scenario.clients.some(({ name, workload }) => name === group && workload);
+  if (hasWorkload && keyword.summary === 'operations')
+    return evaluateWorkload(group, evidence.record, evaluateOn);
+  return keyword.finalReads
+    ? evaluateWithFinalReads(keyword.finalReads, group, evidence.record, evaluateOn)
+    : keyword.evaluate(spec, evidence);
 }
 
 /** A program whose writes always fail satisfies every check of its data. */

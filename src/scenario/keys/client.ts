@@ -9,6 +9,8 @@ import type { Fact } from '../../model/facts.js';
 import { POLICY_KEYS } from '../../sim/calls/policy.js';
 import { SESSIONS_MAX } from '../../sim/sessions/spec.js';
 import { SENDING } from '../../sim/workload/client-group.js';
+import { WORKLOAD_NAMES } from '../../sim/workload/maelstrom/index.js';
+import { WRITES_PER_KEY } from '../../sim/workload/maelstrom/workload.js';
 import { parseTransaction, TRANSACTIONS } from '../../sim/workload/transaction-kinds/index.js';
 import { parseScript, printScript } from '../../sim/workload/transaction-kinds/script.js';
 import { MESSAGE_BYTES } from '../../sim/world/wire/sizes.js';
@@ -73,6 +75,18 @@ export const CLIENT = settings({
     optional: true,
     doc: 'A TypeScript or JavaScript file that exports one function for each operation. The function performs the operation with fetch.',
   }),
+  workload: {
+    kind: 'choice',
+    options: WORKLOAD_NAMES,
+    optional: true,
+    doc: 'One of Maelstrom’s workloads, for a target that speaks its protocol. It sets the defaults of `operations`, `transactions` and `keys`. By default there is one client for each node, with `balance: pinned` and `timeout: 5s`.',
+  },
+  writesPerKey: {
+    kind: 'count',
+    min: 1,
+    optional: true,
+    doc: `In the workloads kafka, txn-list-append and txn-rw-register, the number of writes after which a key is replaced by a new one. The default is ${WRITES_PER_KEY}.`,
+  },
   sessions: estimable({
     kind: 'count',
     min: 1,

@@ -12,6 +12,7 @@ import { declarationHint, namesOf } from '../../sim/declared-groups.js';
 import { SESSION_DEFAULTS } from '../../sim/sessions/spec.js';
 import { refusalOf } from '../../sim/steps/call-graph.js';
 import { type ClientGroup, SENDING } from '../../sim/workload/client-group.js';
+import { WORKLOAD_POLICY } from '../../sim/workload/maelstrom/index.js';
 import { scheduled } from '../../sim/workload/schedule.js';
 import type { ScenarioContext } from '../context.js';
 import { usageByClients } from '../policy-usage.js';
@@ -28,6 +29,7 @@ import { checkScript } from './script.js';
 import { checkSessions, onlyListens } from './sessions.js';
 import { readClientSizes } from './sizes.js';
 import { sentAs, type Workload } from './transactions.js';
+import { checkWorkload } from './workload.js';
 
 /**
  * Reads the client groups, and returns the groups that have no errors. By default, clients are active until the end of
@@ -62,8 +64,11 @@ export function readClients(
     const usage = usageByClients(values, (name) => sketch.groups.get(name)?.count);
     const model = sketch.groups.get(values.target ?? '')?.model;
     const called = nodes.find(({ name }) => name === values.target);
-    const defaults =
-      values.sessions === undefined ? defaultsFor(CLIENT_DEFAULTS, model, called) : SESSION_DEFAULTS;
+    const defaults = values.workload
+      ? WORKLOAD_POLICY
+      : values.sessions === undefined
+        ? defaultsFor(CLIENT_DEFAULTS, model, called)
+        : SESSION_DEFAULTS;
     const causes = [`nodes.${values.target}.count`, join(path, 'target')];
     reportUnused(context, section, path, usage, causes, { balance: defaults.balance });
     const object =
@@ -76,6 +81,7 @@ export function readClients(
     }
     checkScript(context, section, path, sketch.groups);
     checkSessions(context, section, path, sketch.groups, serversOf);
+    checkWorkload(context, section, path, { operations, transactions }, sketch.groups);
     checkTimes(context, section, path, duration);
     const { placement, count } = sketch.groups.get(entry.key) ?? {};
     if (placement !== undefined && count !== undefined && count < placement.places.length)

@@ -52,6 +52,7 @@ import { withSessions } from './sessions.js';
 import { readNodeSizes } from './sizes.js';
 import { readWorkload, sentAs, summaryOf, type Workload } from './transactions.js';
 import { readVersions, versionNames } from './versions.js';
+import { withWorkload } from './workload.js';
 
 /** Hints for client keys that earlier versions accepted. */
 const FORMER = {
@@ -169,10 +170,17 @@ function sketchClients(
 ): Sketch['clients'][number] {
   const path = join('clients', entry.key);
   const fields = withSessions(entry.value, withScript(entry.value, fieldsFor(entry.value, CLIENT)));
-  const section = readSettings(context, entry.value, path, fields, entry.keyOffset, {
-    ...FORMER,
-    ...MISPLACED,
-  });
+  const section = readSettings(
+    context,
+    entry.value,
+    path,
+    withWorkload(entry.value, groups, fields),
+    entry.keyOffset,
+    {
+      ...FORMER,
+      ...MISPLACED,
+    },
+  );
   const { operations, transactions } = readWorkload(context, section, path, groups, describe);
   checkDriver(context, section, path, known);
   const names = operations?.map(({ f }) => f);
@@ -197,6 +205,7 @@ function sketchClients(
       { keys, transactions, script: section.node('script'), schedule: section.node('schedule') },
       context.keyClasses,
     ),
+    workload: section.values.workload,
     hasSessions: section.node('sessions') !== undefined,
     hasOwnKeys: isOwnKeys(section.values.keys),
     history: section.values.history,

@@ -9,6 +9,7 @@ import type { ValueOf } from '../../language/setting.js';
 import { TXN } from '../../model/transaction.js';
 import type { Group, Groups } from '../../sim/declared-groups.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
+import { WORKLOADS } from '../../sim/workload/maelstrom/index.js';
 import { dataOf, type TransactionKinds } from '../../sim/workload/transaction-kinds/index.js';
 import { type Describe, offeredBy, READ_AND_WRITE } from '../defaults/operations.js';
 import { transactionsAt } from '../expectations/client-keywords.js';
@@ -20,7 +21,8 @@ import { NO_OPERATIONS, onlyListens } from './sessions.js';
 
 const EXPECTED = 'transactions by name, such as { pay: transfer, total: audit }';
 
-const LIST_APPEND = defaultOf({ ...TRANSACTION, default: 'list-append' }) as ValueOf<typeof TRANSACTION>;
+const transactionOf = (kind = 'list-append') =>
+  defaultOf({ ...TRANSACTION, default: kind }) as ValueOf<typeof TRANSACTION>;
 
 export interface Workload {
   /** The operations with their shares, or `undefined` after an error. */
@@ -43,9 +45,12 @@ export function readWorkload(
   const named = node('transactions');
   const offered = () =>
     offeredBy(values.target ?? '', describe) ?? groups.get(values.target ?? '')?.operations ?? READ_AND_WRITE;
+  const workload = values.workload && WORKLOADS[values.workload];
   const operations = node('script')
     ? [{ f: TXN, weight: 1 }]
-    : readOperations(context, shares, join(path, 'operations'), offered);
+    : workload && (shares === undefined || isNull(shares))
+      ? workload.operations
+      : readOperations(context, shares, join(path, 'operations'), offered);
   const sendsTransactions = (named !== undefined && !isNull(named)) || operations?.some(({ f }) => f === TXN);
   if (sendsTransactions && isOwnKeys(values.keys))
     context.report(node('keys')!, join(path, 'keys'), {
@@ -63,7 +68,7 @@ export function readWorkload(
       });
     return {
       operations,
-      transactions: hasTxn ? { [TXN]: LIST_APPEND } : undefined,
+      transactions: hasTxn ? { [TXN]: transactionOf(workload?.transaction) } : undefined,
     };
   }
   const transactions = readTransactions(context, named, join(path, 'transactions'), groups, values.target);

@@ -9,6 +9,7 @@ import type { Policy } from '../../model/policy.js';
 import type { Placement } from '../places/placement.js';
 import type { SessionsSpec } from '../sessions/spec.js';
 import type { Sizes } from '../world/wire/sizes.js';
+import type { WorkloadName } from './maelstrom/index.js';
 import type { TransactionKinds } from './transaction-kinds/index.js';
 import type { Line } from './transaction-kinds/script.js';
 
@@ -66,6 +67,10 @@ export interface ClientGroup extends Policy, Sizes, Omit<ValuesOf<typeof SENDING
   readonly placement?: Placement | undefined;
   /** The path of the program that performs the operations, if any. */
   readonly driver?: string | undefined;
+  /** The Maelstrom workload whose messages the clients send, if any. */
+  readonly workload?: WorkloadName | undefined;
+  /** In a workload with logs or transactions, the writes after which a key is replaced. */
+  readonly writesPerKey?: number | undefined;
   /** Set if the clients stay connected. If they send no operations, `maxOperations` is 0. */
   readonly sessions?: SessionsSpec | undefined;
   readonly arrivals: Arrivals;

@@ -28,7 +28,7 @@ import type { NodeId, RequestSpec } from '../../model/message.js';
 import type { Balance } from '../../model/monitor.js';
 import { TXN } from '../../model/transaction.js';
 import { policyOf } from '../calls/defaults.js';
-import type { Edge, Operation } from '../calls/edge.js';
+import type { Edge } from '../calls/edge.js';
 import { reasonOf } from '../calls/engine.js';
 import { joinTokens } from '../calls/identity.js';
 import type { OutgoingRequest, Response } from '../calls/outgoing.js';
@@ -41,7 +41,9 @@ import { type Group, nodeName } from '../world/node.js';
 import { measuresOfPart, partMeasures } from '../world/part-measures.js';
 import type { World } from '../world/world.js';
 import type { ClientGroup } from './client-group.js';
-import type { FinalRead, SendFinalRead } from './final-reads.js';
+import { type FinalRead, type NodeReader, type SendFinalRead, takeFinalSteps } from './final-reads.js';
+import { WORKLOADS } from './maelstrom/index.js';
+import { type Ended, Speaker } from './maelstrom/speaker.js';
 import { Mix } from './mix.js';
 import type { Recorder } from './recorder.js';
 import { type Session, Sessions, sessionOf } from './sessions.js';
@@ -75,6 +77,8 @@ export interface Clients {
     stop(): void;
     isBusy(): boolean;
     readonly read: SendFinalRead;
+    /** Set for a workload with its own final reads. Reads each node that is not down, and then calls `done`. */
+    readonly readNodes: ((done: () => void) => void) | undefined;
   };
 }
 
@@ -98,10 +102,15 @@ export function addClients(
       stop: () => driver.stop(),
       isBusy: () => driver.isBusy(),
       read: driver.readFinally.bind(driver),
+      readNodes: driver.speaker?.behaviour.finalReads && driver.readNodes.bind(driver),
     },
     record() {
       const own = withFinal(recorder.record(), driver.final?.operations);
-      const record = { ...own, clientOfProcess: new Map(driver.sessions.clients) };
+      const record = {
+        ...own,
+        ...driver.speaker?.record(),
+        clientOfProcess: new Map(driver.sessions.clients),
+      };
       return driver.regions === undefined
         ? record
         : { ...record, sessionsByRegion: driver.regions.sessions() };
@@ -182,6 +191,8 @@ class Driver {
   private readonly connected: SessionGroup | undefined;
   private readonly pickConnection: Stream;
   final: FinalReading | undefined = undefined;
+  /** Set if the group has a workload. */
+  readonly speaker: Speaker | undefined;
 
   constructor(
     private readonly world: World,
@@ -207,6 +218,9 @@ class Driver {
     const firstClient = world.nodes.findIndex((node) => node.group.model === undefined);
     this.ownKeys = isOwnKeys(group.keys) ? members.map((id) => ownKey(id - firstClient)) : undefined;
     this.transactions = keyspace && new Transactions(group, keyspace, stream);
+    this.speaker =
+      group.workload &&
+      new Speaker(world, WORKLOADS[group.workload], { uniform: stream('workload'), keyspace: keyspace! });
     this.sessions = new Sessions(group.count, allocate);
     this.firstOperationSeed = firstSeedOf(stream);
     const { kernel } = world;
@@ -264,22 +278,52 @@ class Driver {
     reader: number,
     ended: (isAnswered: boolean) => void,
   ): void {
-    const { world, recorder, sessions } = this;
+    const { sessions } = this;
     this.final ??= this.finalReading();
-    const { operations, sessions: free, owners, senders } = this.final;
-    const { client, connection } = owners.get(key) ?? senders[reader % senders.length]!;
+    const { sessions: free, owners, senders } = this.final;
+    const sender = owners.get(key) ?? senders[reader % senders.length]!;
+    const { client } = sender;
     const left = free.get(reader);
     const session = left?.client === client ? left.session : sessionOf(sessions.begin(client), 0);
     const request: RequestSpec = isTransaction
       ? { f: TXN, key, value: [['r', key, null]] }
       : { f, key, value: null };
+    const listed = isTransaction ? { ...request, f, key: undefined } : request;
+    this.sendFinally(request, listed, { ...sender, session }, (outcome) => {
+      if (outcome === 'info' || outcome === 'degraded') free.delete(reader);
+      else free.set(reader, { client, session });
+      ended(outcome === 'ok' || (outcome === 'no' && !isTransaction));
+    });
+  }
+
+  readNodes(done: () => void): void {
+    const { world, edges, sessions, speaker } = this;
+    this.final ??= this.finalReading();
+    const readers = edges[0]!.members.flatMap((node, i) => {
+      if (world.nodes[node]!.mode === 'down') return [];
+      const client = i % edges.length;
+      let session = sessionOf(sessions.begin(client), 0);
+      const send: NodeReader['send'] = (request, ended) =>
+        this.sendFinally(request, request, { client, connection: 0, session, node }, (outcome) => {
+          if (outcome === 'info') session = sessionOf(sessions.begin(client), 0);
+          ended(outcome === 'ok', session.number);
+        });
+      return { steps: speaker!.behaviour.finalReads!(), send };
+    });
+    takeFinalSteps(world.kernel, readers, done);
+  }
+
+  /** Sends an operation that is in the history as `listed`, and in no statistic. */
+  private sendFinally(
+    request: RequestSpec,
+    listed: RequestSpec,
+    { client, connection, session, node }: Sender & { readonly session: Session; readonly node?: NodeId },
+    ended: (outcome: Reported) => void,
+  ): void {
+    const { world, recorder, sessions, speaker } = this;
+    const { operations } = this.final!;
     const { now } = world.kernel;
-    const recorded = recorder.invoke(
-      session.number,
-      isTransaction ? { ...request, f, key: undefined } : request,
-      now,
-      now,
-    );
+    const recorded = recorder.invoke(session.number, listed, now, now);
     operations.add(recorded);
     const outgoing = {
       request,
@@ -292,15 +336,14 @@ class Driver {
       depth: 0,
       until: Infinity,
       connection,
+      ...(node !== undefined && { receivers: [node] }),
     };
-    world.callers.calls.call(this.edges[client]!, outgoing, (response) => {
-      const { value, error, code, from } = response;
+    (speaker ?? world.callers.calls).call(this.edges[client]!, outgoing, (response) => {
+      const { value, error, code, from = node } = response;
       const outcome = reportedOf(response);
-      const node = from === undefined ? undefined : world.nodes[from]!.name;
-      recorder.complete(recorded, outcome, value, world.kernel.now, node, error, code);
-      if (outcome === 'info' || outcome === 'degraded') free.delete(reader);
-      else free.set(reader, { client, session });
-      ended(outcome === 'ok' || (outcome === 'no' && !isTransaction));
+      const name = from === undefined ? undefined : world.nodes[from]!.name;
+      recorder.complete(recorded, outcome, value, world.kernel.now, name, error, code);
+      ended(outcome);
     });
   }
 
@@ -366,14 +409,15 @@ class Driver {
     countOperation?.();
     const listed = this.schedule?.[ordinal - 1];
     const operationSeed = this.firstOperationSeed + ordinal;
-    const drawn =
+    const session = this.sessions.take(client);
+    const plain =
       listed === undefined
         ? this.draw(client, connection, operationSeed)
         : { f: listed.f, key: listed.key, value: listed.value };
+    const drawn = this.speaker?.operationOf(plain, session.number, listed !== undefined) ?? plain;
 
     const transaction = this.transactions?.begin(drawn.f, intendedAt);
     const request = transaction === undefined ? drawn : this.transactions!.nextRequest(transaction);
-    const session = this.sessions.take(client);
     const recorded = recorder.invoke(session.number, recordedRequest(request, transaction), now, intendedAt);
     world.work.onArrival?.(world.nodes[world.groups.get(group.name)!.members[client]!]!, 1);
     this.regions?.began(client, session.number);
@@ -411,21 +455,21 @@ class Driver {
     const edge = this.edges[client]!;
     const receivers = listed?.to.map((number) => (edge.callee as typeof edge.members)[number - 1]!);
     const outgoing = receivers === undefined ? pending : { ...pending, receivers };
-    world.callers.calls.call(edge, outgoing, this.responseHandler);
+    (this.speaker ?? world.callers.calls).call(edge, outgoing, this.responseHandler);
   }
 
   private draw(client: number, connection: number, operationSeed: number): RequestSpec {
     const request = this.mix.next(this.connected?.table.key[connection] ?? this.ownKeys?.[client]);
     const { payloads, programs } = this.world;
     // A program may store its values as integers.
-    return payloads === undefined || programs !== undefined
+    return payloads === undefined || programs !== undefined || this.speaker !== undefined
       ? request
       : payloads.marked(this.group.name, request, operationSeed);
   }
 
   private readonly responseHandler = this.onResponse.bind(this);
 
-  private onResponse(response: Response, { outgoing, unknownOutcome, edge }: Operation): void {
+  private onResponse(response: Response, { outgoing, unknownOutcome, edge }: Ended): void {
     const { request, of: session, client, recorded, transaction, open } = outgoing as PendingOperation;
     const { status, value, error, code, from, tokens } = response;
     const { world } = this;

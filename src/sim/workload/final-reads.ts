@@ -1,8 +1,10 @@
-/** Reads written keys once more at the end of a run, as Jepsen does, and repeats each read until it is answered. */
+/** Reads written keys, or each node, once more at the end of a run, as Jepsen does, and repeats each read until it is answered. */
 
 import type { Json } from '../../kernel/json.js';
 import type { Kernel } from '../../kernel/kernel.js';
 import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
+import type { RequestSpec } from '../../model/message.js';
+import type { FinalSteps, Performed } from './maelstrom/workload.js';
 
 export interface FinalRead {
   /** The name of a read operation, or of the transaction under which the history lists the read. */
@@ -43,4 +45,28 @@ export function startFinalReads(
   });
   kernel.describe(readNext, { describe: () => 'a final read starts' });
   for (const reader of pauses.keys()) kernel.post(kernel.now, readNext, reader, 0, undefined);
+}
+
+/** The final reads of one node. `ended` receives the session of the next operation. */
+export interface NodeReader {
+  readonly steps: FinalSteps;
+  send(request: RequestSpec, ended: (isOk: boolean, session: number) => void): void;
+}
+
+/** Starts all readers at once, and calls `done` in a later event when they have finished. */
+export function takeFinalSteps(kernel: Kernel, readers: readonly NodeReader[], done: () => void): void {
+  const start = kernel.now;
+  let open = readers.length;
+  const resume: number = kernel.handler((i, _, last) => {
+    const step = readers[i]?.steps.next({ ...(last as Performed), elapsed: kernel.now - start });
+    if (step === undefined || step.done) {
+      if (--open <= 0) done();
+    } else if (typeof step.value === 'number') kernel.post(kernel.now + step.value, resume, i, 0, last);
+    else
+      readers[i]!.send(step.value, (isOk, session) =>
+        kernel.post(kernel.now, resume, i, 0, { isOk, session }),
+      );
+  });
+  kernel.describe(resume, { describe: () => 'a final read starts' });
+  for (let i = 0; i < Math.max(1, readers.length); i++) kernel.post(start, resume, i, 0, undefined);
 }

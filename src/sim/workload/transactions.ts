@@ -11,6 +11,7 @@ import type { RequestSpec } from '../../model/message.js';
 import { isCondition, type MicroOp, TXN } from '../../model/transaction.js';
 import { Pauses } from '../calls/backoff.js';
 import type { ClientGroup } from './client-group.js';
+import { between, WRITES_PER_KEY } from './maelstrom/workload.js';
 import { transactionKeyword } from './transaction-kinds/index.js';
 import type { Source } from './transaction-kinds/keyword.js';
 
@@ -37,27 +38,34 @@ export class Keyspace {
   /** Number of appends, by the key that was drawn. */
   private readonly appends = new Map<number, number>();
 
-  constructor(readonly count: number) {}
+  /** @param writesMax a limit that applies to registers too */
+  constructor(
+    readonly count: number,
+    private readonly writesMax?: number,
+  ) {}
 
   /** Fills unique values into the plan, and replaces each key whose list is full with a new key. */
   fill(plan: readonly MicroOp[]): readonly MicroOp[] {
-    const { appends, count } = this;
+    const { appends, count, writesMax } = this;
     const ops = plan.map((op): MicroOp => {
       if (isCondition(op)) return op;
-      const key = op[1] + count * Math.floor((appends.get(op[1]) ?? 0) / APPENDS_MAX);
+      const key = op[1] + count * Math.floor((appends.get(op[1]) ?? 0) / (writesMax ?? APPENDS_MAX));
       if (op[0] === 'w' || op[0] === 'append') return [op[0], key, ++this.written];
       return key === op[1] ? op : [op[0], key, op[2]];
     });
-    for (const op of plan) if (op[0] === 'append') appends.set(op[1], (appends.get(op[1]) ?? 0) + 1);
+    for (const op of plan)
+      if (op[0] === 'append' || (op[0] === 'w' && writesMax !== undefined))
+        appends.set(op[1], (appends.get(op[1]) ?? 0) + 1);
     return ops;
   }
 }
 
-/** Creates a keyspace for each target of a client group that sends transactions. */
+/** Creates a keyspace for each target of a client group that sends transactions, or has a workload. */
 export function keyspacesOf(clients: readonly ClientGroup[]): ReadonlyMap<string, Keyspace> {
   const spaces = new Map<string, Keyspace>();
-  for (const { target, keys, transactions } of clients)
-    if (transactions !== undefined && keys.count > (spaces.get(target)?.count ?? 0))
+  for (const { target, keys, transactions, workload, writesPerKey = WRITES_PER_KEY } of clients)
+    if (workload !== undefined) spaces.set(target, new Keyspace(keys.count, writesPerKey));
+    else if (transactions !== undefined && keys.count > (spaces.get(target)?.count ?? 0))
       spaces.set(target, new Keyspace(keys.count));
   return spaces;
 }
@@ -76,7 +84,12 @@ export class Transactions {
     this.jitter = { uniform: stream('restarts') };
     for (const [name, kind] of Object.entries(group.transactions ?? {})) {
       const keyword = transactionKeyword(kind);
-      this.draws.set(name, () => keyword.draw(kind, source));
+      // Maelstrom's transactions have any length up to the maximum.
+      const drawKind = () =>
+        group.workload && 'length' in kind
+          ? { ...kind, length: between(source.uniform, 1, kind.length) }
+          : kind;
+      this.draws.set(name, () => keyword.draw(drawKind(), source));
     }
   }
 

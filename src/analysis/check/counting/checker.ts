@@ -38,6 +38,11 @@ export interface CountingOptions {
   readonly fieldOf?: (operation: Operation, name: string) => Json | undefined;
   /** For `kafka`: whether each poll may begin at any offset. */
   readonly seeks?: boolean;
+  /**
+   * For `set-full` and `kafka`: whether the history has every write since the object was empty, and ends with final reads.
+   * A value that nobody wrote, or that no read returned, is then a violation.
+   */
+  readonly isComplete?: boolean;
   /** For `lag`: the longest time that a message may wait, in ns. */
   readonly lagMax?: number;
   /** For `long-fork`: the number of keys per read. Defaults to the number of keys in the first read. */

@@ -45,6 +45,7 @@ export const kafka: CountingChecker = {
       ...partitions.flatMap(contentAnomalies),
       ...missing.flatMap(({ lost }) => lost),
       ...orderAnomalies(steps, byKey, options.seeks),
+      ...(options.isComplete ? unmatched(unseen, messages) : []),
     ];
     const violations = anomalies.filter(({ allowed }) => !allowed);
     const all = byName(anomalies);
@@ -92,6 +93,20 @@ function explainFirst([name, cases]: Cases): Explanation {
   const { explanation, window } = cases[0]!.explain();
   const count = cases.length > 1 ? ` (one of ${formatCount(cases.length, 'case')})` : '';
   return { explanation: `${TITLES[name]}${count}: ${explanation}`, window };
+}
+
+/** The messages that were only sent, or only polled. */
+function unmatched(unseen: readonly Sighting[], messages: readonly Message[]): Anomaly[] {
+  const anomaly = (name: AnomalyName, rest: string) => (sighting: Sighting) => ({
+    name,
+    details: { key: sighting.key, value: sighting.value },
+    explain: () => explained(`on key ${sighting.key}, ${sightingText(sighting)}, ${rest}`, [sighting]),
+  });
+  const invented = messages.flatMap(({ sends, polled }) => (sends.length === 0 && polled) || []);
+  return [
+    ...unseen.map(anomaly('unseen', 'but even the final polls did not return it')),
+    ...invented.map(anomaly('never-sent', 'but no client had sent it')),
+  ];
 }
 
 const reusedText = ({ value, sends: [first, second] }: Message): string =>

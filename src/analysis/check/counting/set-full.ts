@@ -9,12 +9,15 @@
  * A stable element is *stale* if it is missing from a read that began after it was known; `linearizable` forbids that.
  * Latencies are whole milliseconds, as in Jepsen. Sets with removals cannot be checked. A read with a duplicate element
  * is a violation.
+ *
+ * Unlike in Jepsen, a known element is also lost if any final read lacks it. Otherwise the verdict would depend on the
+ * order in which the nodes were read. Maelstrom's `broadcast` is an `add`.
  */
 
 import { byStart } from '../../../kernel/collect.js';
 import { type Json, type Operation, processName } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
-import { compareJson, nameOfJson, showJson } from '../objects/value.js';
+import { compareJson, jsonKey, listOf, nameOfJson, showJson } from '../objects/value.js';
 import {
   type CountingChecker,
   type CountingMap,
@@ -43,13 +46,17 @@ export const setFull: CountingChecker = {
   refuses: { remove: REMOVED },
   check(operations, options): CountingResult {
     const { linearizable = false } = options;
-    const { elements, duplicated } = lookUp(operations);
-    const outcomes = elements.map(outcomeOf).sort((a, b) => compareJson(a.element.value, b.element.value));
+    const { elements, duplicated, unexpected } = lookUp(operations);
+    const invented = options.isComplete && unexpected ? [unexpected] : [];
+    const outcomes = elements
+      .map(withFinalReads(operations))
+      .sort((a, b) => compareJson(a.element.value, b.element.value));
     const stable = outcomes.filter(({ outcome }) => outcome === 'stable');
     const lost = outcomes.filter(({ outcome }) => outcome === 'lost');
     const neverRead = outcomes.filter(({ outcome }) => outcome === 'never-read');
     const stale = stable.filter(({ isStale }) => isStale);
-    const isWrong = lost.length > 0 || duplicated.length > 0 || (linearizable && stale.length > 0);
+    const isWrong =
+      lost.length + duplicated.length + invented.length > 0 || (linearizable && stale.length > 0);
     const byLatency = [...stale].sort((a, b) => b.latencyMs - a.latencyMs);
     return {
       verdict: isWrong ? 'fail' : stable.length === 0 ? 'inconclusive' : 'pass',
@@ -57,7 +64,7 @@ export const setFull: CountingChecker = {
         reason: 'no added element appeared in the final reads',
         isIdle: true,
       }),
-      checked: stable.length + lost.length,
+      checked: stable.length + lost.length + invented.length,
       map: {
         'attempt-count': elements.length,
         'stable-count': stable.length,
@@ -80,11 +87,30 @@ export const setFull: CountingChecker = {
           options,
         ),
         explainSome(duplicated, explainDuplicate),
+        explainSome(invented, ({ value, read }) => ({
+          explanation: `${named(read)} contains ${showJson(value)}, which no client had sent`,
+          window: [read],
+        })),
         linearizable ? explainSome(byLatency, ({ element }) => explainStale(element)) : [],
       ),
     };
   },
 };
+
+/** Returns a function that classifies an element, as lost if a final read lacks it. */
+function withFinalReads(operations: readonly Operation[]): (element: Element) => Outcome {
+  const finals = operations
+    .filter(({ f, outcome, final }) => final && f === 'read' && outcome === 'ok')
+    .map((read) => ({ read, has: new Set(listOf(read.output).map(jsonKey)) }));
+  return (element) => {
+    const own = outcomeOf(element);
+    if (own.outcome !== 'stable' || element.known === undefined) return own;
+    const { known, value } = element;
+    const lacking = finals.find(({ read, has }) => read.start > known.end && !has.has(jsonKey(value)));
+    if (lacking === undefined) return own;
+    return { ...own, element: { ...element, lastWithout: lacking.read }, outcome: 'lost', isStale: false };
+  };
+}
 
 function outcomeOf(element: Element): Outcome {
   const { known, lastWith, lastWithout } = element;
@@ -127,6 +153,11 @@ function worstOf({ element: { value, known, lastWithout }, outcome, latencyMs }:
 
 function explainLost(element: Element): Explanation {
   const { value, lastWith, lastWithout } = element;
+  if (lastWith !== undefined && lastWithout!.final && (lastWith.final || lastWith.start > lastWithout!.start))
+    return {
+      explanation: `${showJson(value)} did not reach every node: ${knownBy(element)}, but the final read of ${lastWithout!.node ?? processName(lastWithout!)} lacks it (event ${lastWithout!.end})`,
+      window: windowOf({ ...element, lastWith: undefined }),
+    };
   const seen = lastWith === undefined ? 'no read contains it' : `it was last seen by ${named(lastWith)}`;
   const gone = `${named(lastWithout!)} began later and lacks it, as do all later reads`;
   return {
@@ -148,7 +179,7 @@ const explainDuplicate = ({ value, count, read }: Duplicate): Explanation => ({
 
 function knownBy({ known, add }: Element): string {
   return known === add
-    ? `its add was acknowledged (${processName(add)}, event ${add.end})`
+    ? `its ${add.f} was acknowledged (${processName(add)}, event ${add.end})`
     : `it was seen by ${named(known!)}`;
 }
 

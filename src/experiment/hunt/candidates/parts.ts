@@ -37,11 +37,13 @@ export function withoutGroups(scenario: Scenario, ...gone: readonly string[]): S
 const EVENTUAL = new Set(['progress', 'recovers', 'converges', 'total-queue', 'set-full', 'pn-counter']);
 
 /** Whether the case checks only safety. Liveness checks would fail merely because shrinking removes or delays work. */
-export const isAboutSafety = ({ expect }: Scenario): boolean =>
+export const isAboutSafety = ({ expect, clients }: Scenario): boolean =>
   expect.every((expectation) => {
     const [keyword, spec] = keywordAndDataOf(expectation) ?? [];
     const isTimed = (keyword?.waitsFor ? keyword.waitsFor(spec) : keyword?.calmAtEnd) !== undefined;
-    return !isTimed && !EVENTUAL.has(expectation.kind);
+    // A workload has the same time to recover, however short the run is.
+    const recovers = clients.some(({ name, workload }) => workload && name === groupOf(expectation));
+    return !isTimed && (!EVENTUAL.has(expectation.kind) || (recovers && keyword?.finalReads !== undefined));
   });
 
 /** Whether a failure may depend on the load, in which case shrinking must not reduce the number of requests. */

@@ -35,7 +35,8 @@ export function generateWorkload(choose: Choose, client: ClientGroup, cluster: C
   return {
     ...client,
     ...drawRate(choose, client, cluster),
-    count,
+    // Each client of a workload has its own node.
+    count: client.workload ? client.count : count,
     operations: drawMix(choose, client.operations),
     keys: drawKeys(choose, client.keys),
     // Vary only the timeouts. The number of attempts is part of the design under test.

@@ -15,13 +15,14 @@ import { keyOf } from '../../../analysis/observed.js';
 import type { RunRecord } from '../../../analysis/run-record.js';
 import type { Json } from '../../../kernel/json.js';
 import { type Duration, END_OF_TIME, type Instant, MILLISECOND, SECOND } from '../../../kernel/time.js';
-import { groupOf, keywordAndDataOf } from '../../../scenario/expectations/index.js';
+import { groupOf, isMetric, keywordAndDataOf } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Fault } from '../../../sim/faults/index.js';
 import type { FaultPlan } from '../../../sim/faults/schedule.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import type { Clients } from '../../../sim/workload/clients.js';
 import { type FinalRead, startFinalReads } from '../../../sim/workload/final-reads.js';
+import { RECOVERY } from '../../../sim/workload/maelstrom/index.js';
 import type { World } from '../../../sim/world/world.js';
 import { lostWritesOf } from './lost-writes.js';
 import { needsOf } from './needs.js';
@@ -35,6 +36,9 @@ export const FINAL_READS_MAX = 10_000;
 const REREAD_KEYS_MAX = 1000;
 /** Each wait lasts at most this long, or as long as the run. It exceeds the ordinary time of a failover. */
 const PATIENCE_MIN: Duration = 60 * SECOND;
+
+/** The longest time for the final reads of a workload. */
+const READING_MAX: Duration = 3600 * SECOND;
 
 /** Without a duration, these faults take nodes away for good, with the writes that only they had. */
 const DESTROYING: readonly string[] = ['crash', 'outage'];
@@ -60,11 +64,17 @@ interface Plan {
 
 /** Adds `afterFinalReads` and `lostWrites` to the record of a run, if a check of the scenario needs them. */
 export function withFinalReads(scenario: Scenario, record: RunRecord, run: EndingRun): RunRecord {
-  const checks = [...scenario.expect, ...scenario.observe].flatMap((each) => {
-    const need = keywordAndDataOf(each)?.[0].finalReads;
-    return need ? { need, group: scenario.clients.find(({ name }) => name === groupOf(each))! } : [];
+  const all = [...scenario.expect, ...scenario.observe].filter((each) => !isMetric(each));
+  const readNodesOf = (group: ClientGroup) => run.clients[scenario.clients.indexOf(group)]!.ending?.readNodes;
+  const checks = all.flatMap((each) => {
+    const need = keywordAndDataOf(each)![0].finalReads;
+    const group = scenario.clients.find(({ name }) => name === groupOf(each))!;
+    return need && !readNodesOf(group) ? { need, group } : [];
   });
-  if (checks.length === 0) return record;
+  const ofNodes = scenario.clients
+    .filter(({ name }) => record.stopped === undefined && all.some((each) => groupOf(each) === name))
+    .flatMap((group) => readNodesOf(group) ?? []);
+  if (checks.length + ofNodes.length === 0) return record;
   const isCase = scenario.timing === undefined || scenario.timing.isRecorded === true;
   const groups = [...new Set(checks.map(({ group }) => group))];
   const hasLost = (group: ClientGroup) => lostWritesOf(scenario, [group], record).length > 0;
@@ -80,17 +90,23 @@ export function withFinalReads(scenario: Scenario, record: RunRecord, run: Endin
     const lostWrites = scenario.timing ? lostWritesOf(scenario, groups, ...records) : [];
     return lostWrites.length > 0 && { lostWrites };
   };
-  if (plans.length === 0) return { ...record, ...counted(record) };
+  if (plans.length + ofNodes.length === 0) return { ...record, ...counted(record) };
 
   const before = detached(record, scenario);
   const patience = isCase ? scenario.duration : Math.max(scenario.duration, PATIENCE_MIN);
   const settles = due.some(({ need }) => need === 'after convergence');
-  quiesce(run, patience, settles);
-  read(plans, scenario, run, patience);
+  if (ofNodes.length > 0) readNodes(ofNodes, run);
+  if (plans.length > 0) {
+    quiesce(run, patience, settles);
+    read(plans, scenario, run, patience);
+  }
   const after = run.record();
   const { clients, faults, orders, observed, contents, endedAt } = after;
   const afterFinalReads = { clients, faults, orders, observed, contents, endedAt, series: run.world.series };
-  return { ...before, afterFinalReads, ...counted(record, after) };
+  // A program may crash, or need what is not simulated, only during the recovery.
+  const { violations, stopped, aborted } = after;
+  const trouble = ofNodes.length > 0 && { violations, stopped, ...(aborted && { aborted }) };
+  return { ...before, ...trouble, afterFinalReads, ...counted(record, after) };
 }
 
 function plansOf(groups: Iterable<ClientGroup>, scenario: Scenario, record: RunRecord, world: World): Plan[] {
@@ -192,7 +208,6 @@ function quiesce({ world, driver, faults, clients }: EndingRun, patience: Durati
   world.spans?.resume(undefined);
   for (const group of clients) group.ending?.stop();
   const last = later(world, patience);
-  const isTemporary = ({ fault }: { readonly fault: Fault }) => fault.duration !== undefined;
   const isBusy = () => faults.inEffect().some(isTemporary) || clients.some((group) => group.ending?.isBusy());
   for (let step: Duration = MILLISECOND; kernel.now < last && isBusy(); step = Math.min(2 * step, SECOND)) {
     const until = Math.min(kernel.now + step, last);
@@ -200,9 +215,28 @@ function quiesce({ world, driver, faults, clients }: EndingRun, patience: Durati
     // The clock of a run that was stopped stands still.
     if (kernel.now < until) return;
   }
+  endFaults(faults, settles);
+  if (settles) driver.runTo(later(world, patience));
+}
+
+const isTemporary = ({ fault }: { readonly fault: Fault }): boolean => fault.duration !== undefined;
+
+function endFaults(faults: FaultPlan, settles: boolean): void {
   for (const each of faults.inEffect())
     if (isTemporary(each) || (settles && !DESTROYING.includes(each.fault.action.kind))) each.end();
-  if (settles) driver.runTo(later(world, patience));
+}
+
+/** Ends a run as Maelstrom does: heals the faults at once, waits for a fixed time, and reads each node. */
+function readNodes(starts: readonly ((done: () => void) => void)[], run: EndingRun): void {
+  const { world, driver, faults, clients } = run;
+  world.spans?.resume(undefined);
+  for (const group of clients) group.ending?.stop();
+  endFaults(faults, true);
+  driver.runTo(later(world, RECOVERY));
+  let open = starts.length;
+  for (const start of starts) start(() => --open === 0 && driver.stop());
+  // Each reader gives up by itself, unless its requests have no timeout.
+  driver.runTo(later(world, READING_MAX));
 }
 
 function read(plans: readonly Plan[], scenario: Scenario, run: EndingRun, patience: Duration): void {

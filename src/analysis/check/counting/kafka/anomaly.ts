@@ -9,6 +9,8 @@ import type { Sighting } from './steps.js';
 export const TITLES = {
   'inconsistent-offsets': 'Inconsistent offsets',
   'lost-write': 'Lost write',
+  unseen: 'Message that no poll returned',
+  'never-sent': 'Message that nobody sent',
   duplicate: 'Duplicate',
   G1a: 'Read of a failed send (G1a)',
   'int-nonmonotonic-poll': 'Non-monotonic poll within one operation',

@@ -47,6 +47,8 @@ interface DuplicateCount {
 export interface LookedUp {
   readonly elements: readonly Element[];
   readonly duplicated: readonly Duplicate[];
+  /** The earliest read with an element that nobody had tried to add. */
+  readonly unexpected: { readonly value: Json; readonly read: Operation } | undefined;
 }
 
 export function lookUp(operations: readonly Operation[]): LookedUp {
@@ -56,6 +58,7 @@ export function lookUp(operations: readonly Operation[]): LookedUp {
   /** For each element, the rank of the read in which the scan most recently found it. */
   const metIn: number[] = [];
   const duplicates = new Map<number, DuplicateCount>();
+  let unexpected: LookedUp['unexpected'];
   for (const [rank, read] of reads.entries()) {
     for (const value of listOf(read.output)) {
       const number = numbering.of(value);
@@ -65,7 +68,10 @@ export function lookUp(operations: readonly Operation[]): LookedUp {
       }
       metIn[number] = rank;
       const draft = drafts[number];
-      if (draft === undefined || read.end < draft.add.start) continue;
+      if (draft === undefined || read.end < draft.add.start) {
+        unexpected = { value, read };
+        continue;
+      }
       if (draft.streak === rank) draft.streak++;
       draft.lastWith ??= read;
       if (draft.known === undefined || read.end < draft.known.end) draft.known = read;
@@ -75,6 +81,7 @@ export function lookUp(operations: readonly Operation[]): LookedUp {
   for (const draft of drafts) draft.lastWithout = lastWithout(draft, reads, longest);
   return {
     elements: drafts,
+    unexpected,
     duplicated: [...duplicates.values()].sort((a, b) => compareJson(a.value, b.value)),
   };
 }
@@ -83,7 +90,7 @@ const NOTHING = { known: undefined, lastWith: undefined, lastWithout: undefined,
 
 function draftsOf(operations: readonly Operation[], numbering: Numbering): Draft[] {
   const drafts: Draft[] = [];
-  const adds = operations.filter(({ f }) => f === 'add');
+  const adds = operations.filter(({ f }) => f !== 'read');
   for (const add of adds) {
     const { input: value } = add;
     drafts[numbering.of(value)] = { value, add, ...NOTHING };
