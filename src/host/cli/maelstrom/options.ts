@@ -67,6 +67,7 @@ export function maelstromOptions(command: Command): Command {
     .addOption(amount('--time-limit <seconds>', 'simulated time during which clients send operations', 60))
     .addOption(amount('--rate <n>', 'approximate number of operations per second', 5))
     .option('--concurrency <n>', 'number of clients; 2n is two for each node', concurrency, '1n')
+    .optionsGroup('Network and faults:')
     .addOption(
       amount('--latency <ms>', 'mean latency between nodes, and to services; 0 stands for 0.1 to 1 ms', 0, 0),
     )
@@ -84,6 +85,7 @@ export function maelstromOptions(command: Command): Command {
     .addOption(
       amount('--nemesis-interval <seconds>', 'the length of a fault, and of the pause after it', 10, 0.01),
     )
+    .optionsGroup('Workloads and checks:')
     .option(
       '--availability <share>',
       'share of the operations that must get an answer: total, or 0 to 1',
@@ -110,6 +112,7 @@ export function maelstromOptions(command: Command): Command {
       wholeNumber('--test-count', 1, 1e9),
     )
     .option('--seed <seed>', 'first seed (default: 1)', someText('--seed'));
+  command.optionsGroup('Logs:');
   for (const log of ['--log-stderr', '--log-net-send', '--log-net-recv'])
     command.option(log, 'accepted without effect; foretell replay --trace shows messages and logs');
   return common(command);

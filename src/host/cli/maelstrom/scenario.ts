@@ -125,7 +125,7 @@ function faultsOf({ nemesis = [], nemesisInterval, timeLimit, nodeCount }: Flags
   return names.flatMap((name, place) => {
     const possible = NEMESES[name]!.filter(([, nodesMin]) => nodeCount >= nodesMin);
     if (possible.length === 0)
-      throw new UsageError(`--nemesis ${name} needs at least two nodes; raise --node-count`);
+      throw new UsageError(`a ${name} of one node tests nothing; raise --node-count, or use --nemesis kill`);
     // The faults of different nemeses overlap in part.
     const first = (length * (place + 1)) / 4;
     return Array.from({ length: Math.ceil((timeLimit - first) / (2 * length)) }, (_, i) => {
