@@ -1,6 +1,7 @@
 /** Reads the key `workload` of a client group, which sets the defaults of several other keys. */
 
 import { childOf, type Node } from '../../language/document.js';
+import type { Section } from '../../language/read-settings.js';
 import { join, received } from '../../language/section.js';
 import { didYouMean, oneOf } from '../../language/suggest.js';
 import { TXN } from '../../model/transaction.js';
@@ -8,7 +9,6 @@ import type { Groups } from '../../sim/declared-groups.js';
 import { WORKLOAD_NAMES, WORKLOADS } from '../../sim/workload/maelstrom/index.js';
 import type { ScenarioContext } from '../context.js';
 import type { CLIENT } from '../keys/client.js';
-import type { ClientSection } from './nodes.js';
 import type { Workload } from './transactions.js';
 
 const textOf = (node: Node | undefined): string | undefined =>
@@ -27,7 +27,7 @@ const NOT_WITH_WORKLOAD = ['driver', 'script', 'sessions', 'restarts', 'keyClass
 
 export function checkWorkload(
   context: ScenarioContext,
-  { node, values }: ClientSection,
+  { node, values }: Section<typeof CLIENT>,
   path: string,
   { operations = [], transactions }: Workload,
   groups: Groups,

@@ -8,7 +8,10 @@ import { program } from '../../../src/host/cli/program.js';
 function groupsOf(command: Command): Record<string, string[]> {
   const sections = command.helpInformation().matchAll(/^(\S.*):\n((?: .*\n)+)/gm);
   return Object.fromEntries(
-    [...sections].map(([, heading, entries]) => [heading, entries!.match(/(?<=^ {2})[\w-]+/gm)]),
+    [...sections].map(([, heading, entries]) => [
+      heading,
+      entries!.match(/(?<=^ {2}(?:-\w, )?)(?!-\w,)[\w-]+/gm),
+    ]),
   );
 }
 
@@ -39,7 +42,7 @@ test.each(program.commands.map((command) => command.name()))(
   'the help of %s lists each option once, in groups of at most ten',
   (name) => {
     const { Arguments: _, ...groups } = groupsOf(named(name));
-    const listed = Object.values(groups).flatMap((entries) => entries.filter((entry) => entry !== '-h'));
+    const listed = Object.values(groups).flatMap((entries) => entries.filter((entry) => entry !== '--help'));
     const declared = named(name).options.flatMap(({ hidden, long }) => (hidden ? [] : [long]));
     expect(listed.sort()).toEqual(declared.sort());
     expect(Object.values(groups).filter((entries) => entries.length > 10)).toEqual([]);

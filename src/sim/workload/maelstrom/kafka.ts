@@ -92,7 +92,7 @@ class Consumers implements Behaviour {
     if (highest.size > 0)
       yield { type: 'commit_offsets', body: { offsets: Object.fromEntries(highest) }, reply: {} };
     for (const [key, offset] of highest) raise(positions, key, offset + 1);
-    return [['poll', Object.fromEntries(Object.entries(polled).map(([key, pairs]) => [key, pairs ?? []]))]];
+    return [['poll', polled]];
   }
 
   /** Polls each key up to its last acknowledged message, and gives up if the node makes no progress for too long. */

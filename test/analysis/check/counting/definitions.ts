@@ -28,6 +28,7 @@ export function fateOf(
   const known = Math.min(...[...acknowledged, ...having].map(({ end }) => end));
   const has = Math.max(-1, ...having.map(({ start }) => start));
   const lacks = Math.max(-1, ...lacking.map(({ start }) => start));
+  if (lacking.some(({ final, start }) => final && start > known)) return 'lost';
   if (has > lacks) return lacks > known ? 'stale' : 'stable';
   return lacks > known && lacks > has ? 'lost' : 'never-read';
 }

@@ -35,7 +35,10 @@ const isSend = (part: Json): boolean =>
 function isPoll(part: Json): boolean {
   if (!isList(part) || part[0] !== 'poll') return false;
   const byKey = part[1] ?? {};
-  return isMap(byKey) && Object.values(byKey).every((pairs) => isList(pairs) && pairs.every(isPair));
+  return (
+    isMap(byKey) &&
+    Object.values(byKey).every((pairs) => pairs === null || (isList(pairs) && pairs.every(isPair)))
+  );
 }
 
 const hasForm = (f: string, value: Json): boolean =>
