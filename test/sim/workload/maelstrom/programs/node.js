@@ -27,8 +27,9 @@ export function serve(handlers) {
       Object.assign(node, { id: body.node_id, others: body.node_ids.filter((id) => id !== body.node_id) });
       return reply({});
     }
-    if (flaw === 'silent' && body.type !== 'topology') return;
-    if (flaw === 'errors' && body.type !== 'topology') return reply({ type: 'error', code: 11 });
+    const isOperation = src.startsWith('c') && body.type !== 'topology';
+    if (flaw === 'silent' && isOperation) return;
+    if (flaw === 'errors' && isOperation) return reply({ type: 'error', code: 11 });
     const fields = await handlers[body.type](body, src);
     if (body.msg_id !== undefined) reply(fields);
   });
