@@ -1,6 +1,6 @@
 /**
- * The file system of a WASI module, in the form of `node:fs`. `/data` is on the node's disk, and `/app` has the files that the
- * scenario lists. Nothing is on the real disk.
+ * The file system of a WASI module, in the form of `node:fs`. It has `/data`, `/tmp`, and `/app` with the files that the
+ * scenario lists. All changes go to the node's simulated disk.
  */
 import { posix } from 'node:path';
 import type { SyncWASIOptions } from '@tybys/wasm-util';
@@ -8,7 +8,7 @@ import { MILLISECOND } from '../../../kernel/time.js';
 import { EPOCH_MS, type FileChange, type Machine, type ProgramFiles } from '../../../model/program.js';
 import { diskOf } from '../disk.js';
 import { DiskVolume } from '../runtime/disk-volume.js';
-import { DATA, FOLDER } from '../runtime/host.js';
+import { FOLDER } from '../runtime/host.js';
 
 /** The flags of Linux. `O_SYNC` includes `O_DSYNC`. */
 const O_APPEND = 0o2000;
@@ -29,16 +29,12 @@ export function filesOf(machine: Machine, listed: ProgramFiles, synced: () => vo
   /** memfs reads the real clock, so the times of files are kept here. */
   const modified = new Map(disk.changes().map(({ file, modifiedMs }) => [file, modifiedMs]));
   const add = (change: FileChange) => {
-    const path = [change.path, ...('to' in change ? [change.to] : [])].find(
-      (each) => !each.startsWith(`${DATA}/`) && each !== DATA,
-    );
-    if (path !== undefined) return machine.giveUp(`changes ${path}, but only ${DATA} is writable`);
     const modifiedMs = EPOCH_MS + Math.floor(machine.wallClock() / MILLISECOND);
     modified.set(change.file, modifiedMs);
     disk.add({ ...change, modifiedMs });
   };
   const own = new DiskVolume({ changes: disk.changes, add }, (volume) => {
-    volume.mkdirSync(FOLDER);
+    for (const folder of [FOLDER, '/tmp']) volume.mkdirSync(folder);
     for (const [name, content] of Object.entries(listed)) {
       const path = posix.join(FOLDER, name);
       volume.mkdirSync(posix.dirname(path), { recursive: true });

@@ -114,15 +114,17 @@ export class MaelstromProcess implements Streams {
   }
 
   private input(line: Line): void {
-    const text = JSON.stringify(line);
-    if (this.machine.isLogging) this.exchanged.push(text);
-    this.machine.enter(undefined, () => this.program.input(`${text}\n`));
+    if (this.machine.isLogging) this.exchanged.push(JSON.stringify(line.body));
+    this.machine.enter(undefined, () => this.program.input(`${JSON.stringify(line)}\n`));
   }
 
   private continueSetUp(): void {
     const [body] = this.setUp;
-    if (body !== undefined) this.input({ src: INITIALISER, dest: this.id, body });
-    else for (const request of this.held.splice(0)) this.request(request);
+    if (body === undefined) for (const request of this.held.splice(0)) this.request(request);
+    else {
+      this.machine.log({ text: `receives ${body.type} as ${this.id}`, level: 'normal' });
+      this.input({ src: INITIALISER, dest: this.id, body });
+    }
   }
 
   private acknowledged({ type, in_reply_to: id, ...more }: Body): void {

@@ -1,5 +1,5 @@
 /** Go programs as nodes. These tests need `go` on the PATH. */
-import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { simulate } from '../../../../src/experiment/run/simulate.js';
@@ -38,7 +38,8 @@ test('random numbers depend on the seed alone', () => {
 });
 
 test('a program sees its variables and listed files, and nothing of the real machine', () => {
-  expect(stepped(doing('environment')).printed).toEqual(['n-1 true quiet', 'true']);
+  expect(stepped(doing('environment')).printed).toEqual(['n-1 true quiet', 'true <nil>']);
+  expect(existsSync('/tmp/foretell-calls.log')).toBe(false);
 });
 
 test('files behave as on Linux, with simulated times', () => {
@@ -58,7 +59,6 @@ test.each([
 test.each([
   ['panic', /^n\/1 exited with code 2: panic: assignment to entry in nil map .* calls\/main\.go:\d+/],
   ['exit', /^n\/1 exited with code 3: bad settings$/],
-  ['tmp', /^n changes \/app\/log\.txt, but only \/data is writable/],
   ['socket', /^n calls sock_shutdown, which is not simulated/],
   ['spin', /^n is in a busy loop/],
   ['signal', /^n is in a busy loop.*signal\.Notify/],

@@ -51,7 +51,7 @@ var actions = map[string]func(){
 	"environment": func() {
 		report(os.Getenv("HOSTNAME"), os.Getenv("HOME") == "", string(must(os.ReadFile("settings.txt"))))
 		_, err := os.ReadFile("/etc/passwd")
-		report(os.IsNotExist(err))
+		report(os.IsNotExist(err), os.WriteFile("/tmp/foretell-calls.log", nil, 0o644))
 	},
 	"files": func() {
 		os.MkdirAll("/data/d/e", 0o755)
@@ -73,7 +73,6 @@ var actions = map[string]func(){
 	"unsynced": write(0, func(*os.File) {}),
 	"synced":   write(0, func(file *os.File) { file.Sync(); file.WriteString("y") }),
 	"o-sync":   write(os.O_SYNC, func(*os.File) {}),
-	"tmp":      func() { os.WriteFile("log.txt", []byte("x"), 0o644) },
 	"panic":    func() { var missing map[int]int; missing[1] = 1 },
 	"exit":     func() { report("bad settings"); os.Exit(3) },
 	"socket":   func() { syscall.Shutdown(3, 0) },
