@@ -2,6 +2,8 @@
  * Follows the tutorials step by step, and checks the results that their text states. `installed.slow.test.ts` follows
  * the first tutorial, and `traces.slow.test.ts` the one on traces.
  */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { mismatches, runAll, unwrapped } from '../support/documents.js';
 import { projectOutside, projectWithoutCode } from '../support/outside.js';
@@ -31,6 +33,21 @@ describe('the tutorial on real code', () => {
   test('the test fails as the page shows, and passes after the fix', () => {
     expect(mismatches(ran).map(({ output }) => output)).toEqual([]);
     expect(ran.map(({ code }) => code)).toEqual([1, 1, 0]);
+  });
+});
+
+describe('the tutorial on Go', () => {
+  const project = projectOutside();
+  afterAll(project.remove);
+
+  test('each flaw is found, and each fix passes', () => {
+    const ran = runAll('docs/tutorials/go.md', project);
+    expect(mismatches(ran).map(({ output }) => output)).toEqual([]);
+    expect(ran.map(({ code }) => code)).toEqual([1, 0, 1, 0]);
+    expect(unwrapped(ran[0]!)).toMatch(/to 1 fault and 1 operation.* from 5 to 2\..*gossip.*\(lost\)/);
+    const store = join(project.folder, 'store.go');
+    writeFileSync(store, readFileSync(store, 'utf8').replace('journal.Sync()', ''));
+    expect(project.run('npx foretell hunt broadcast.yaml --runs 100 --no-shrink').code).toBe(1);
   });
 });
 

@@ -169,7 +169,7 @@ function modelFilesIn(file: string, text: string) {
  * later by the parser.
  */
 const pathsUnder = (keys: string, text: string): readonly string[] =>
-  [...text.matchAll(new RegExp(String.raw`\b(?:${keys})["']?:\s*["']?(\.{1,2}/[^\s"',}]+)`, 'g'))].map(
+  [...text.matchAll(new RegExp(String.raw`\b(?:${keys})["']?:\s*["']?(\.{1,2}(?:/[^\s"',}]*)?)(?![^\s"',}])`, 'g'))].map(
     (match) => match[1]!,
   );
 

@@ -45,7 +45,7 @@ export function eventText(step: Step, naming: Naming, { isBrief = false, isPlura
     case 'local':
       return `${verb('continue')} with ${what}`;
     case 'resume':
-      return step.notes.length > 0 ? verb('run') : `${verb('resume')} a process`;
+      return `${verb('resume')} a process`;
     case 'crash':
       return verb('crash', 'es');
     case 'fault':

@@ -52,7 +52,7 @@ export class MaelstromProcess implements Streams {
     this.setUp = [{ type: 'init', msg_id: 1, node_id: this.id, node_ids: ids as string[] }];
     if (topology) this.setUp.push({ type: 'topology', msg_id: 2, topology: topologyOf(topology, ids) });
     this.program = program.startOnStdio(machine, this, files);
-    machine.after(0, () => this.continueSetUp());
+    this.continueSetUp();
     machine.after(INIT_TIMEOUT, () => {
       // A program that has asked another node may only be waiting for a lost response.
       if (this.setUp.length > 0 && !this.hasSent)
