@@ -46,6 +46,7 @@ export const hostName = ({ name }: Node): string => name.replace('/', '-').toLow
 
 const LOCAL = ['localhost', '127.0.0.1', '[::1]'];
 const TIMERS_MAX = 16;
+const FULL_DISK_PAUSE = SECOND / 10;
 /** The disk keeps every write of a run in memory. */
 const WRITTEN_MB_MAX = 256;
 /** A long timeout, so that a call through a proxy ends when the program's own HTTP client gives up. */
@@ -132,6 +133,8 @@ export class NodeMachine implements Machine, Owner {
       if (node.slowness !== 1) noteSlowed(node);
       const at = node.disk.startSync(now, node.slowness);
       if (at !== Infinity) this.after(at - now, finish);
+      // The whole process may be waiting, so it must go on when the disk has room again.
+      else if (this.isOnStdio) this.after(FULL_DISK_PAUSE, () => this.syncFile(file, false, done));
     }
   }
 

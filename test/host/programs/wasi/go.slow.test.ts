@@ -37,6 +37,10 @@ test('random numbers depend on the seed alone', () => {
   expect(other).not.toBe(first);
 });
 
+test('nodes start at different times', () => {
+  expect(new Set(stepped(doing('time', '', 'count: 5')).printed).size).toBe(5);
+});
+
 test('a program sees its variables and listed files, and nothing of the real machine', () => {
   expect(stepped(doing('environment')).printed).toEqual(['n-1 true quiet', 'true <nil>']);
   expect(existsSync('/tmp/foretell-calls.log')).toBe(false);
@@ -54,6 +58,11 @@ test.each([
 ])('a write that is %s, and a crash after %i ms, leave "%s"', (action, ms, left) => {
   const crash = `{ at: ${ms}ms, for: 1ms, crash: n, disk: lose }`;
   expect(stepped(doing(action, crash)).printed).toEqual([left]);
+});
+
+test('a sync on a full disk ends when the disk has room again', () => {
+  const faults = '{ at: 0s, for: 500ms, disk: n, full: true }, { at: 1s, for: 1ms, crash: n, disk: lose }';
+  expect(stepped(doing('synced', faults)).printed).toEqual(['x false']);
 });
 
 test.each([

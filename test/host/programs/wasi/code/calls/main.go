@@ -26,7 +26,7 @@ func must[T any](value T, err error) T {
 // write runs in the first process. Each later one reports the file.
 func write(flags int, then func(*os.File)) func() {
 	return func() {
-		if time.Now().Second() > 0 || time.Now().Nanosecond() > 1e6 {
+		if time.Now().Second() > 0 || time.Now().Nanosecond() > 2e6 {
 			content, err := os.ReadFile("/data/a")
 			report(string(content), os.IsNotExist(err))
 			return
@@ -43,6 +43,7 @@ var actions = map[string]func(){
 		time.Sleep(1500 * time.Millisecond)
 		report(time.Since(start).Round(time.Microsecond), time.Now().UTC().Format(time.RFC3339))
 	},
+	"time": func() { report(time.Now().UnixNano()) },
 	"random": func() {
 		bytes := make([]byte, 8)
 		rand.Read(bytes)
