@@ -23,6 +23,11 @@ export interface Envelope<Kind extends string = string> extends Message {
 /** Declares that programs can send {@link Envelope}s to the model's group, by its name. */
 export const maelstromService = defineTrait<true>('Maelstrom service');
 
+export const SERVICE_NAMES: readonly string[] = ['lin-kv', 'seq-kv', 'lww-kv', 'lin-tso'];
+
+/** The counter of the messages between nodes, and from and to services. */
+export const SERVER_MESSAGES = 'server messages';
+
 /** The errors after which an operation has certainly had no effect. All other codes leave its outcome unknown. */
 export const DEFINITE_ERRORS = {
   nodeNotFound: 1,

@@ -3,7 +3,13 @@
  * standard input, and the lines on its standard output into messages.
  */
 import { SECOND } from '../../../kernel/time.js';
-import { type Body, type Envelope, maelstromService } from '../../../model/maelstrom.js';
+import {
+  type Body,
+  type Envelope,
+  maelstromService,
+  SERVER_MESSAGES,
+  SERVICE_NAMES,
+} from '../../../model/maelstrom.js';
 import type { Received, Request } from '../../../model/message.js';
 import type { StdioProgram, Streams } from '../../../model/program.js';
 import { handlerOf } from '../../world/handlers.js';
@@ -18,7 +24,6 @@ import { topologyOf } from './topology.js';
 const INIT_TIMEOUT = 10 * SECOND;
 const INITIALISER = 'c0';
 const CLIENT = /^c\d+$/;
-const SERVICES = ['lin-kv', 'seq-kv', 'lww-kv', 'lin-tso'];
 /** The simulator has messages of these kinds too. */
 const RESERVED = ['request', 'reply', HELLO];
 /** The further lines of a stack or an object belong to the same entry of a log. */
@@ -164,14 +169,14 @@ export class MaelstromProcess implements Streams {
     if (group !== undefined && maelstromService.of(group.model)) {
       if (handlerOf(group, kind) !== undefined) return group.members[0];
       this.fail(`sent ${name} a message of type ${kind}, which that service does not have`);
-    } else if (SERVICES.includes(name))
+    } else if (SERVICE_NAMES.includes(name))
       this.machine.giveUp(`uses the service ${name}; add the group ${name}: { model: maelstrom/${name} }`);
     else this.fail(`sent a message to ${JSON.stringify(name)}, which is no node, client or service`);
     return undefined;
   }
 
   private count(): void {
-    this.machine.node.ctx.count('server messages');
+    this.machine.node.ctx.count(SERVER_MESSAGES);
   }
 
   private fail(what: string): void {
