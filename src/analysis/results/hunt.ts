@@ -145,6 +145,14 @@ const success = record('How often an operation succeeded.', {
 
 export type Success = TypeOf<typeof success>;
 
+const statistic = record('A statistic of a workload.', {
+  name: text('Its name in an expectation, such as stable-latency(app.max).'),
+  value: z.number().describe('Its value. Durations are in nanoseconds, and shares from 0 to 1.'),
+  text: text('The value with its unit.'),
+});
+
+export type WorkloadValue = TypeOf<typeof statistic>;
+
 const activity = record(
   'How much of the time the system made progress. Each run is divided into 20 periods.',
   {
@@ -156,6 +164,10 @@ const activity = record(
       'The successes of each operation. Present if the scenario has programs.',
       success,
     ).optional(),
+    statistics: record('Maelstrom’s statistics of the first run. Present if clients have a workload.', {
+      seed: text('Its seed.'),
+      values: list('The statistics that have a finite value.', statistic),
+    }).optional(),
   },
 );
 

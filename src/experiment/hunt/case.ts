@@ -15,6 +15,7 @@ import { mapped } from '../../kernel/collect.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { isCorrectness } from '../../scenario/expectations/bounded.js';
 import { type Expectation, evaluate } from '../../scenario/expectations/index.js';
+import { statisticsOf } from '../../scenario/expectations/workload-statistics.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Fault } from '../../sim/faults/index.js';
 import { contextOf, operationOf } from '../explain/detail/context.js';
@@ -152,6 +153,7 @@ function evaluated(
     if (verdict === 'fail' && count !== 0) failures.push(brokenExpectation(record, expectation, evaluation));
   }
   const operations = record.clients.reduce((sum, client) => sum + client.operations.length, 0);
+  const values = scenario.clients.flatMap((group) => statisticsOf(group, record));
   return {
     kind: 'case',
     seed,
@@ -161,6 +163,7 @@ function evaluated(
     activity: {
       ...activityOf(record, scenario.duration, recoveryOf(scenario, models)),
       ...(hasPrograms(scenario) && { successes: successesOf(record) }),
+      ...(values.length > 0 && { statistics: { seed, values } }),
     },
     failures: distinct(failures),
     expectations,

@@ -74,8 +74,10 @@ export function createTotals(place: (seed: string) => number = () => 0): Totals 
       operations += counted.operations;
       events += counted.events;
       for (const key of ['periods', 'progressing', 'stuck'] as const) activity[key] += counted.activity[key];
-      const { successes, firstStuck } = counted.activity;
+      const { successes, firstStuck, statistics } = counted.activity;
       if (firstStuck !== undefined) activity.firstStuck = earlier(activity.firstStuck ?? null, firstStuck)!;
+      if (statistics && earlier(activity.statistics?.seed ?? null, statistics.seed) === statistics.seed)
+        activity.statistics = statistics;
       if (successes)
         activity.successes = sumOfSuccesses([...(activity.successes ?? []), ...successes], place);
     },

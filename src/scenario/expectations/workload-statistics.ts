@@ -3,7 +3,9 @@ import { checkCounting } from '../../analysis/check/counting.js';
 import { type Evaluation, evaluation, nothingChecked } from '../../analysis/check/evaluation.js';
 import { formatCount, formatDuration, formatNumber, formatRatio } from '../../analysis/format.js';
 import { hasResponse } from '../../analysis/history/history.js';
+import type { WorkloadValue } from '../../analysis/results/hunt.js';
 import { type ClientRecord, type RunRecord, untilFinalReads } from '../../analysis/run-record.js';
+import { cached } from '../../kernel/cached.js';
 import { MILLISECOND } from '../../kernel/time.js';
 import { andThen, numberOf, quantityOf } from '../../language/arguments.js';
 import { describe, fail, isSign, ok, readExpression } from '../../language/expression.js';
@@ -96,6 +98,8 @@ function read({ name, example, unit, parts }: Statistic, subject: Subject): Read
   );
 }
 
+const asSet = cached((operations: ClientRecord['operations']) => checkCounting(operations, 'set-full'));
+
 /** The keys of the map of `set-full`. */
 const QUANTILES: Readonly<Record<string, string>> = { p95: '0.95', p99: '0.99', max: '1' };
 
@@ -124,7 +128,7 @@ const STATISTICS: readonly Statistic[] = [
     workloads: WORKLOAD_NAMES.filter((name) => WORKLOADS[name].check === 'set-full'),
     isPerformance: true,
     measure({ operations }, part) {
-      const { map, checked } = checkCounting(operations, 'set-full');
+      const { map, checked } = asSet(operations);
       const latencies = map['stable-latencies'] as Readonly<Record<string, number>>;
       if (checked === 0) return undefined;
       return [
@@ -149,16 +153,13 @@ const STATISTICS: readonly Statistic[] = [
 
 export const WORKLOAD_STATISTICS = STATISTICS.map(keywordOf);
 
-/** One line for each statistic of the group, under the name by which an expectation bounds it. */
-export function statisticsText({ name: client, workload }: ClientGroup, record: RunRecord): string {
-  const own = recordOf(client, record);
-  return STATISTICS.filter(({ workloads }) => workloads.includes(workload!))
-    .flatMap(({ name, parts, unit, measure }) =>
+/** The statistics of a client group in one run. The list is empty unless the group has a workload. */
+export const statisticsOf = ({ name: client, workload }: ClientGroup, record: RunRecord): WorkloadValue[] =>
+  STATISTICS.filter(({ workloads }) => workloads.some((each) => each === workload)).flatMap(
+    ({ name, parts, unit, measure }) =>
       [undefined, ...parts].flatMap((part) => {
-        const [value] = measure(own, part) ?? [];
-        const label = `${name}(${client}${part ? `.${part}` : ''})`;
-        return value === undefined ? [] : `  ${label.padEnd(30)}${FORMATS[unit](value)}\n`;
+        const [value = Infinity] = measure(recordOf(client, record), part) ?? [];
+        const subject = part === undefined ? client : `${client}.${part}`;
+        return value === Infinity ? [] : { name: `${name}(${subject})`, value, text: FORMATS[unit](value) };
       }),
-    )
-    .join('');
-}
+  );

@@ -81,7 +81,7 @@ export function readClients(
     }
     checkScript(context, section, path, sketch.groups);
     checkSessions(context, section, path, sketch.groups, serversOf);
-    checkWorkload(context, section, path, { operations, transactions }, sketch.groups);
+    checkWorkload(context, section, path, { operations, transactions }, sketch.groups, called);
     checkTimes(context, section, path, duration);
     const { placement, count } = sketch.groups.get(entry.key) ?? {};
     if (placement !== undefined && count !== undefined && count < placement.places.length)

@@ -9,6 +9,7 @@ import type { Groups } from '../../sim/declared-groups.js';
 import { WORKLOAD_NAMES, WORKLOADS } from '../../sim/workload/maelstrom/index.js';
 import type { ScenarioContext } from '../context.js';
 import type { CLIENT } from '../keys/client.js';
+import type { NodeGroup } from '../node-group.js';
 import type { Workload } from './transactions.js';
 
 const textOf = (node: Node | undefined): string | undefined =>
@@ -31,6 +32,7 @@ export function checkWorkload(
   path: string,
   { operations = [], transactions }: Workload,
   groups: Groups,
+  called: NodeGroup | undefined,
 ): void {
   const report = (key: Parameters<typeof node>[0], expected: string, found?: string, hint?: string) => {
     const at = node(key);
@@ -41,6 +43,13 @@ export function checkWorkload(
   if (workload?.keys === undefined || workload.isKeyed)
     report('writesPerKey', 'the workload kafka, txn-list-append or txn-rw-register beside it');
   if (workload === undefined) return;
+  if (called?.env !== undefined && called.protocol === undefined)
+    report(
+      'target',
+      'a program that speaks the protocol of Maelstrom',
+      target,
+      `add protocol: maelstrom to ${target}`,
+    );
   for (const key of NOT_WITH_WORKLOAD) report(key, `either workload or ${key}`, 'both');
   const known = workload.operations.map(({ f }) => f);
   const unknown = operations.find(({ f }) => !known.includes(f))?.f;

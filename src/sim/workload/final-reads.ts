@@ -55,10 +55,9 @@ export interface NodeReader {
 
 /** Starts all readers at once, and calls `done` in a later event when they have finished. */
 export function takeFinalSteps(kernel: Kernel, readers: readonly NodeReader[], done: () => void): void {
-  const start = kernel.now;
   let open = readers.length;
   const resume: number = kernel.handler((i, _, last) => {
-    const step = readers[i]?.steps.next({ ...(last as Performed), elapsed: kernel.now - start });
+    const step = readers[i]?.steps.next(last as Performed);
     if (step === undefined || step.done) {
       if (--open <= 0) done();
     } else if (typeof step.value === 'number') kernel.post(kernel.now + step.value, resume, i, 0, last);
@@ -68,5 +67,5 @@ export function takeFinalSteps(kernel: Kernel, readers: readonly NodeReader[], d
       );
   });
   kernel.describe(resume, { describe: () => 'a final read starts' });
-  for (let i = 0; i < Math.max(1, readers.length); i++) kernel.post(start, resume, i, 0, undefined);
+  for (let i = 0; i < Math.max(1, readers.length); i++) kernel.post(kernel.now, resume, i, 0, undefined);
 }

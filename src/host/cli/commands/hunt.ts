@@ -38,7 +38,10 @@ export interface HuntOptions
   readonly set?: readonly string[];
 }
 
-export interface HuntCommandOptions extends HuntOptions, CiOptions {}
+export interface HuntCommandOptions extends HuntOptions, CiOptions {
+  /** Receives the result of each file, after it has been printed. */
+  readonly onResult?: (result: HuntResult) => void;
+}
 
 const VARIED = 'Each run draws its own faults, and may vary the load and the parameters';
 
@@ -48,6 +51,7 @@ export const hunt = (files: readonly string[], options: HuntCommandOptions): Pro
   eachFile(files, { ...options, for: undefined }, async (file, runner, first) => {
     const began = performance.now();
     const result = await huntFile(file, options, runner, first);
+    options.onResult?.(result);
     return { verdict: result.verdict, suite: timedSince(began, suiteOfHunt(result, sourceOf(file))) };
   });
 

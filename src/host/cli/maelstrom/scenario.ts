@@ -2,6 +2,7 @@
 import { LEVEL_NAMES, levelOf } from '../../../analysis/check/transactions/levels.js';
 import { MILLISECOND, SECOND } from '../../../kernel/time.js';
 import { durationNotation, percentNotation } from '../../../language/quantity-format.js';
+import { SERVICE_NAMES } from '../../../model/maelstrom.js';
 import { WORKLOADS, type WorkloadName } from '../../../sim/workload/maelstrom/index.js';
 import { skewedKeys } from '../../../sim/workload/maelstrom/requests.js';
 import { UsageError } from '../exit.js';
@@ -12,8 +13,6 @@ type Flags = MaelstromFlags & { readonly workload: WorkloadName };
 
 export const HEAD =
   '# Written by foretell maelstrom test, which replaces this file. Copy it before you edit it.';
-
-const SERVICES = ['lin-kv', 'seq-kv', 'lww-kv', 'lin-tso'];
 
 const seconds = (amount: number): string => durationNotation(Math.round(amount * 1000) * MILLISECOND);
 const milliseconds = (amount: number): string =>
@@ -33,7 +32,7 @@ export function scenarioText(flags: Flags, code: string): string {
     ...(seed === undefined ? [] : [`seed: ${JSON.stringify(seed)}`]),
     'nodes:',
     `  n: { code: ${JSON.stringify(code)}, count: ${nodeCount}, protocol: maelstrom${neighbours} }`,
-    ...SERVICES.map((name) => `  ${name}: { model: maelstrom/${name} }`),
+    ...SERVICE_NAMES.map((name) => `  ${name}: { model: maelstrom/${name} }`),
     'network:',
     ...networkOf(flags).map((line) => `  ${line}`),
     '  links: [{ from: app, to: n, latency: 0ms }]',
@@ -43,8 +42,7 @@ export function scenarioText(flags: Flags, code: string): string {
     ...(faults.length === 0 ? [] : ['faults:', ...faults.map((each) => `  - ${each}`)]),
     'expect:',
     ...expectationsOf(flags).map((each) => `  - ${each}`),
-    '# Remove this line to let foretell hunt add all kinds of fault, and vary the network and the clients.',
-    'hunt: { faults: 0, network: as-is, workload: as-is }',
+    'hunt: { targets: [n] }',
     '',
   ].join('\n');
 }

@@ -1,14 +1,7 @@
 /** The workloads of an eventually consistent set or counter. Each node is read once more after the recovery. */
 import type { Json } from '../../../kernel/json.js';
-import { type Duration, MILLISECOND, SECOND } from '../../../kernel/time.js';
 import { INTEGER, LIST } from './bodies.js';
-import { between, type FinalSteps, type Workload, withReads } from './workload.js';
-
-/** The time after which a reader gives up on a node, and its pause before it tries again. */
-export const FINAL_READS: { readonly patience: Duration; readonly pause: Duration } = {
-  patience: 10 * SECOND,
-  pause: 500 * MILLISECOND,
-};
+import { between, FINAL_READS, type FinalSteps, type Workload, withReads } from './workload.js';
 
 interface Replicated {
   readonly check: 'set-full' | 'pn-counter';
@@ -42,7 +35,8 @@ const replicated = ({ check, update: [type, field], result, draw }: Replicated):
 });
 
 function* readUntilAnswered(): FinalSteps {
-  while (!(yield { f: 'read' }).isOk) if ((yield FINAL_READS.pause).elapsed > FINAL_READS.patience) return;
+  for (let tries = 1; !(yield { f: 'read' }).isOk && tries < FINAL_READS.tries; tries++)
+    yield FINAL_READS.pause;
 }
 
 export const broadcast = replicated({

@@ -7,9 +7,15 @@ import { put } from '../../../kernel/collect.js';
 import type { Json } from '../../../kernel/json.js';
 import type { RequestSpec } from '../../../model/message.js';
 import { type Form, INTEGER, listOf, mapOf } from './bodies.js';
-import { FINAL_READS } from './eventual.js';
 import { skewedKeys } from './requests.js';
-import type { Behaviour, Exchange, FinalSteps, Source, Workload } from './workload.js';
+import {
+  type Behaviour,
+  type Exchange,
+  FINAL_READS,
+  type FinalSteps,
+  type Source,
+  type Workload,
+} from './workload.js';
 
 type Offsets = Map<string, number>;
 type Polled = Readonly<Record<string, readonly (readonly [number, Json])[] | null>>;
@@ -95,21 +101,19 @@ class Consumers implements Behaviour {
     return [['poll', polled]];
   }
 
-  /** Polls each key up to its last acknowledged message, and gives up if the node makes no progress for too long. */
+  /** Polls each key up to its last acknowledged message, and gives up if that makes no progress. */
   *finalReads(): FinalSteps {
     const all = [...this.sent.keys()];
-    let advancedAt = 0;
     for (let i = 0; i < all.length; i += ASSIGNED_MAX) {
       const keys = all.slice(i, i + ASSIGNED_MAX);
       let positions: Offsets | undefined;
-      for (let least = Infinity; least > 0;) {
-        const isAssigned = positions !== undefined;
-        const { session, elapsed } = yield isAssigned ? POLL : { f: 'assign', value: keys };
+      for (let least = Infinity, tries = 0; least > 0;) {
+        const { session } = yield positions === undefined ? { f: 'assign', value: keys } : POLL;
         const own = this.positions.get(session);
         positions = own?.has(keys[0]!) ? own : undefined;
         const left = positions === undefined ? Infinity : this.unpolled(keys, positions);
-        if (left < least) [least, advancedAt] = [left, elapsed];
-        else if (elapsed - advancedAt > FINAL_READS.patience) return;
+        if (left < least) [least, tries] = [left, 0];
+        else if (++tries === FINAL_READS.tries) return;
         else yield FINAL_READS.pause;
       }
     }

@@ -1,6 +1,7 @@
 /** The workloads whose operations are single requests, and that need no recovery before their check. */
 import { isList, sameJson } from '../../../analysis/check/objects/value.js';
 import type { Json } from '../../../kernel/json.js';
+import { DEFINITE_ERRORS } from '../../../model/maelstrom.js';
 import { TXN } from '../../../model/transaction.js';
 import { ANY, type Form, LIST } from './bodies.js';
 import { between, type Workload } from './workload.js';
@@ -30,8 +31,7 @@ export const uniqueIds: Workload = {
   }),
 };
 
-const KEY_DOES_NOT_EXIST = 20;
-const PRECONDITION_FAILED = 22;
+const { keyDoesNotExist, preconditionFailed } = DEFINITE_ERRORS;
 
 /**
  * Maelstrom writes the values 0 to 4, and ignores a read of a missing key. Here the values are unique and such a read
@@ -52,13 +52,13 @@ export const linKv: Workload = {
       isList(drawn.value) ? { ...drawn, value: drawn.value.map((each) => each ?? 0) } : drawn,
     *perform({ f: type, key = 0, value = null }) {
       if (type === 'read') {
-        const answers = { [KEY_DOES_NOT_EXIST]: { value: null } };
+        const answers = { [keyDoesNotExist]: { value: null } };
         return (yield { type, body: { key }, reply: { value: ANY }, answers }).value!;
       }
       if (type === 'write') yield { type, body: { key, value }, reply: {} };
       else {
         const [from = null, to = null] = isList(value) ? value : [];
-        const answers = { [KEY_DOES_NOT_EXIST]: 'no', [PRECONDITION_FAILED]: 'no' } as const;
+        const answers = { [keyDoesNotExist]: 'no', [preconditionFailed]: 'no' } as const;
         yield { type, body: { key, from, to }, reply: {}, answers };
       }
       return null;

@@ -2,15 +2,13 @@
 import { showJson } from '../../../analysis/check/objects/value.js';
 import type { ClientRecord } from '../../../analysis/run-record.js';
 import { put, sumOf } from '../../../kernel/collect.js';
+import { SERVER_MESSAGES } from '../../../model/maelstrom.js';
 import type { RequestSpec } from '../../../model/message.js';
 import type { Edge, Operation } from '../../calls/edge.js';
 import type { OutgoingRequest, Response } from '../../calls/outgoing.js';
 import type { World } from '../../world/world.js';
 import { type Body, flawOf } from './bodies.js';
 import type { Behaviour, Rpc, Source, Workload } from './workload.js';
-
-/** The counter of the messages between nodes and services. */
-const SERVER_MESSAGES = 'server messages';
 
 export type Ended = Pick<Operation, 'outgoing' | 'unknownOutcome' | 'edge'>;
 

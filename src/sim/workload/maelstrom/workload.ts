@@ -1,6 +1,6 @@
 /** The definition of one of Maelstrom's workloads. The source is `doc/workloads.md` of jepsen-io/maelstrom at 480a819. */
 import type { Json } from '../../../kernel/json.js';
-import type { Duration } from '../../../kernel/time.js';
+import { type Duration, MILLISECOND } from '../../../kernel/time.js';
 import type { RequestSpec } from '../../../model/message.js';
 import type { MicroOp } from '../../../model/transaction.js';
 import type { Body, Fields } from './bodies.js';
@@ -53,9 +53,10 @@ export interface Performed {
   readonly isOk: boolean;
   /** The session of the next operation. */
   readonly session: number;
-  /** The time since the final reads began. */
-  readonly elapsed: Duration;
 }
+
+/** A reader gives up after this many tries without progress. So many outlast the losses of any network of a hunt. */
+export const FINAL_READS = { tries: 20, pause: 500 * MILLISECOND } as const;
 
 /** The default of `writesPerKey`. */
 export const WRITES_PER_KEY = 16;

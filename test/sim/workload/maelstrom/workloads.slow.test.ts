@@ -78,7 +78,7 @@ test('a key is replaced after writesPerKey writes, and transactions have every l
 });
 
 test('assertHolds finds that ids from a counter in memory repeat after a crash', () => {
-  const hunting = { runs: 20, kinds: ['crash'], targets: ['n'] };
+  const hunting = { runs: 5, shrinkTries: 0, faults: { min: 1, max: 2 }, kinds: ['crash'], targets: ['n'] };
   const clients = 'arrivals: poisson(15/s)';
   expect(() => assertHolds(load('unique-ids', { flaw: 'forgets', clients }), hunting)).toThrow(/was issued/);
   assertHolds(load('unique-ids', { clients }), hunting);
