@@ -45,6 +45,8 @@ export interface StdioProgram {
 export interface Streams {
   /** Identifies the run. The processes of a run are stopped when another run of their thread starts one. */
   readonly run: object;
+  /** The time until the process starts. */
+  readonly startDelay: Duration;
   writeOutput(text: string): void;
   writeError(text: string): void;
   /** The program has done all that it can do at this instant. */

@@ -30,11 +30,12 @@ const COMMANDS = {
   import: ['round-trip', 'sampling-option'],
 };
 
-/** Real Redis, PostgreSQL and Chromium. */
+/** Real Redis, PostgreSQL, Chromium and Go. */
 const SERVERS = {
   'host/fleet': ['files'],
   'host/page': ['browser', 'open'],
   'host/postgres': ['hunt', 'scenarios', 'server'],
+  'host/programs/wasi': ['go'],
   'models/caching/redis': ['clients', 'differential'],
 };
 

@@ -3,6 +3,7 @@
  *
  * A model often counts ticks, or compares its clock with a deadline at each tick. No parameter or timer reveals such a
  * timeout. It shows as the time until a part of some node's state changes that stays the same in a run without faults.
+ * The state of a program is hidden, so each kind of message that it sends stands for a part of it.
  */
 
 import { put } from '../../kernel/collect.js';
@@ -45,18 +46,19 @@ export function reactionTimeOf(scenario: Scenario, models: Models, group: NodeGr
 function changesIn(scenario: Scenario, models: Models, faults: readonly Fault[]): Changes {
   const byField = new Map<string, Instant[]>();
   const copies = new Map<number, Readonly<Record<string, unknown>>>();
+  const programs = scenario.nodes.flatMap(({ name, protocol }) => (protocol ? name : []));
   let world: World;
+  const note = (name: string) => (byField.get(name) ?? put(byField, name, [])).push(world.kernel.now);
   const end = probeWith(faults, scenario, models, {
     steer(own) {
       world = own;
     },
-    onSend({ id, group, state }) {
+    onSend({ id, group, state }, { kind }) {
+      if (programs.includes(group.name)) note(`${group.name} sends ${kind}`);
       if (typeof state !== 'object' || state === null) return;
       const before = copies.get(id);
       for (const [field, value] of Object.entries(put(copies, id, { ...state }))) {
-        if (before === undefined || Object.is(before[field], value)) continue;
-        const name = `${group.name}.${field}`;
-        (byField.get(name) ?? put(byField, name, [])).push(world.kernel.now);
+        if (before !== undefined && !Object.is(before[field], value)) note(`${group.name}.${field}`);
       }
     },
   });

@@ -113,8 +113,8 @@ export function probeResultsOf(variants: readonly Scenario[], models: Models): P
 
 function reactionOf(scenario: Scenario, models: Models, name: string): Pick<ProbedBehaviour, 'reaction'> {
   const group = scenario.nodes.find((each) => each.name === name);
-  if (group === undefined || group.count < 2 || group.env !== undefined || stepsOf(group).length > 0)
-    return {};
+  if (group === undefined || group.count < 2 || stepsOf(group).length > 0) return {};
+  if (group.env !== undefined && group.protocol === undefined) return {};
   if (ownTimes({ nodes: [group], clients: [] }, models).length > 0) return {};
   const reaction = reactionTimeOf(scenario, models, group);
   return reaction === undefined ? {} : { reaction };

@@ -106,7 +106,7 @@ export class Process implements RunningProgram, StdioProgram, Host {
     };
     // Nodes start before the first event, and only events are watched for endless loops.
     if (machine.isDriver) start();
-    else machine.after(0, start);
+    else machine.after(streams?.startDelay ?? 0, start);
   }
 
   turn(callback: (guest: Guest) => void): void {

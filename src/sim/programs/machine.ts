@@ -1,6 +1,6 @@
 /** The operating system of a node that runs a program. A restart creates a new one. */
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
-import type { Failure, NodeId, RequestSpec } from '../../model/message.js';
+import type { Failure, Message, NodeId, RequestSpec } from '../../model/message.js';
 import type {
   Accept,
   Address,
@@ -160,6 +160,11 @@ export class NodeMachine implements Machine, Owner {
     return { kind: 'program', node: listed[Math.floor(draw * listed.length)] ?? nodes[0]!, port };
   }
 
+  send(to: NodeId, message: Message): void {
+    this.usage.sendsTo.add(this.platform.world.nodes[to]!.group.name);
+    this.node.ctx.send(to, message);
+  }
+
   connect(node: NodeId, events: SocketEvents, port?: number): Socket {
     return this.platform.sockets.connect(this, this.node.id, node, this.origin, events, port);
   }
@@ -217,10 +222,10 @@ export class NodeMachine implements Machine, Owner {
     this.exit();
   }
 
-  giveUp(what: string): void {
+  giveUp(what: string, how: Platform['aborted'] = 'unsimulated'): void {
     if (!this.isAlive) return;
     this.isAlive = false;
-    this.platform.aborted = 'unsimulated';
+    this.platform.aborted = how;
     this.platform.world.giveUp(`${this.node.group.name} ${what}`);
   }
 

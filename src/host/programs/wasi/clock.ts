@@ -15,6 +15,8 @@ export class Clock {
   /** The time of the earliest event that is scheduled on the machine. */
   private armed = Infinity;
   private due = Infinity;
+  /** The end of the last timeout. */
+  private latest = Infinity;
 
   constructor(
     private readonly machine: Machine,
@@ -32,8 +34,12 @@ export class Clock {
   /** The monotonic time at which a timeout ends. */
   after(timeout: Duration): Duration {
     const whole = Math.round(timeout / MILLISECOND) * MILLISECOND;
-    if (whole > 0 && Math.abs(whole - timeout) < FRESH) this.machine.noteTimer(whole);
-    return timeout <= 0 ? 0 : Math.max(this.machine.monotonicClock(), this.shown) + timeout;
+    if (timeout <= 0) return 0;
+    const due = Math.max(this.machine.monotonicClock(), this.shown) + timeout;
+    const isNew = Math.abs(whole - timeout) < FRESH && Math.abs(due - this.latest) > FRESH;
+    if (isNew && whole > 0) this.machine.noteTimer(whole);
+    this.latest = due;
+    return due;
   }
 
   hasReached(time: Duration): boolean {

@@ -7,7 +7,6 @@
 import { StringDecoder } from 'node:string_decoder';
 import { WASI } from '@tybys/wasm-util';
 import { invariant } from '../../../kernel/invariant.js';
-import { MILLISECOND } from '../../../kernel/time.js';
 import type { Machine, ProgramFiles, StdioProgram, Streams } from '../../../model/program.js';
 import { FOLDER } from '../runtime/host.js';
 import { Clock } from './clock.js';
@@ -75,8 +74,7 @@ export class WasiProcess implements StdioProgram {
     // The library tests for the class of this context.
     this.memory = Object.setPrototypeOf(this.thread.instance.exports.memory, wasm.Memory.prototype);
     wasi.finalizeBindings(this.thread.instance);
-    // Real processes never start at the same nanosecond, and programs seed their random numbers with the time.
-    machine.after(Math.floor(machine.random() * MILLISECOND), () => this.turn(this.thread.start));
+    machine.after(streams.startDelay, () => this.turn(this.thread.start));
   }
 
   input(text: string): void {

@@ -2,7 +2,7 @@
  * One life of a node that speaks Maelstrom's protocol. It turns the simulator's messages into lines on the program's
  * standard input, and the lines on its standard output into messages.
  */
-import { SECOND } from '../../../kernel/time.js';
+import { type Duration, MILLISECOND, SECOND } from '../../../kernel/time.js';
 import {
   type Body,
   type Envelope,
@@ -22,18 +22,23 @@ import { topologyOf } from './topology.js';
 
 /** Maelstrom waits this long for the response to `init`. */
 const INIT_TIMEOUT = 10 * SECOND;
+/** Nodes that start together would have timers in step, and equal random numbers if they seed them with the time. */
+const START_DELAY_MAX = 20 * MILLISECOND;
 const INITIALISER = 'c0';
 const CLIENT = /^c\d+$/;
 /** The simulator has messages of these kinds too. */
 const RESERVED = ['request', 'reply', HELLO];
 /** The further lines of a stack or an object belong to the same entry of a log. */
 const ENTRY_END = /\n(?![\s}\]])/;
+/** Computing takes no simulated time, so nothing else limits a storm of messages. A real node handles about this many a second. */
+const RATE_MAX = 20_000;
 const QUOTED_MAX = 200;
 /** A failure quotes this much of what the program has printed to its standard error in its last event. */
 const ERRORS_MAX = 1200;
 
 export class MaelstromProcess implements Streams {
   readonly run: Cluster;
+  readonly startDelay: Duration;
   private readonly id: string;
   private readonly program: StdioProgram;
   /** The messages that set the node up, and that it has not acknowledged. The first is on its way. */
@@ -45,6 +50,8 @@ export class MaelstromProcess implements Streams {
   /** The messages of the current event, in a run with a log. */
   private exchanged: string[] = [];
   private hasSent = false;
+  /** The messages that the node has received in one second of the run. */
+  private readonly received = { second: 0, count: 0 };
 
   constructor(
     cluster: Cluster,
@@ -53,6 +60,7 @@ export class MaelstromProcess implements Streams {
   ) {
     const { ids } = cluster;
     this.run = cluster;
+    this.startDelay = Math.floor(machine.random() * START_DELAY_MAX);
     this.id = cluster.idOf(machine.node.id);
     this.setUp = [{ type: 'init', msg_id: 1, node_id: this.id, node_ids: ids as string[] }];
     if (topology) this.setUp.push({ type: 'topology', msg_id: 2, topology: topologyOf(topology, ids) });
@@ -70,8 +78,9 @@ export class MaelstromProcess implements Streams {
     else this.input(this.run.lineOf(request, this.id));
   }
 
-  receive({ from, src = this.run.idOf(from), dest = this.id, json: body }: Received<Envelope>): void {
+  receive({ kind, from, src = this.run.idOf(from), dest = this.id, json: body }: Received<Envelope>): void {
     if (this.run.nodeOf(this.run.idOf(from)) === undefined) this.count();
+    this.guardRate(kind);
     if (dest === this.id) this.input({ src, dest, body });
     else this.route({ src, dest, body }, JSON.stringify(body));
   }
@@ -118,6 +127,14 @@ export class MaelstromProcess implements Streams {
     );
   }
 
+  private guardRate(kind: string): void {
+    const second = Math.floor(this.run.world.kernel.now / SECOND);
+    if (second !== this.received.second) Object.assign(this.received, { second, count: 0 });
+    if (++this.received.count <= RATE_MAX) return;
+    const hint = 'check that nodes do not respond to responses, or repeat a request without a pause';
+    this.machine.giveUp(`receives over ${RATE_MAX} messages a second at one node, such as ${kind}; ${hint}`, 'hung');
+  }
+
   private input(line: Line): void {
     if (this.machine.isLogging) this.exchanged.push(JSON.stringify(line.body));
     this.machine.enter(undefined, () => this.program.input(`${JSON.stringify(line)}\n`));
@@ -161,7 +178,7 @@ export class MaelstromProcess implements Streams {
     this.hasSent = true;
     this.count();
     const message: Envelope = { kind, json: body, src: src === this.id ? undefined : src };
-    machine.node.ctx.send(to, message);
+    machine.send(to, message);
   }
 
   private serviceOf(name: string, kind: string): number | undefined {

@@ -17,7 +17,7 @@ const built = once(() => write({ 'calls.wasm': moduleOf(`file://${folder}/calls`
 function doing(action: string, faults = '', more = '') {
   built();
   return load(`{ duration: 2s, faults: [${faults}], nodes: { n: {
-    code: ./calls.wasm, env: { DO: ${action} }, files: [./settings.txt], disk: { sync: 10ms }, ${more} } } }`);
+    code: ./calls.wasm, env: { DO: ${action} }, files: [./settings.txt], disk: { sync: 100ms }, ${more} } } }`);
 }
 
 test('a folder of Go source runs, and its timers take simulated time', () => {
@@ -51,12 +51,12 @@ test('files behave as on Linux, with simulated times', () => {
 });
 
 test.each([
-  ['unsynced', 50, 'true'],
-  ['synced', 50, 'x false'],
-  ['synced', 5, 'true'],
-  ['o-sync', 50, 'x false'],
+  ['unsynced', 500, 'true'],
+  ['synced', 500, 'x false'],
+  ['synced', 50, 'true'],
+  ['o-sync', 500, 'x false'],
 ])('a write that is %s, and a crash after %i ms, leave "%s"', (action, ms, left) => {
-  const crash = `{ at: ${ms}ms, for: 1ms, crash: n, disk: lose }`;
+  const crash = `{ at: ${ms}ms, for: 1s, crash: n, disk: lose }`;
   expect(stepped(doing(action, crash)).printed).toEqual([left]);
 });
 

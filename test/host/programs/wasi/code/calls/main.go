@@ -26,7 +26,7 @@ func must[T any](value T, err error) T {
 // write runs in the first process. Each later one reports the file.
 func write(flags int, then func(*os.File)) func() {
 	return func() {
-		if time.Now().Second() > 0 || time.Now().Nanosecond() > 2e6 {
+		if time.Now().Second() > 0 {
 			content, err := os.ReadFile("/data/a")
 			report(string(content), os.IsNotExist(err))
 			return
@@ -68,7 +68,7 @@ var actions = map[string]func(){
 		os.Rename("/data/d/a", "/data/d/b")
 		os.Remove("/data/d/e")
 		for _, entry := range must(os.ReadDir("/data/d")) {
-			report(entry.Name(), string(must(os.ReadFile("/data/d/b"))), must(entry.Info()).ModTime().UTC())
+			report(entry.Name(), string(must(os.ReadFile("/data/d/b"))), must(entry.Info()).ModTime().UTC().Truncate(time.Second))
 		}
 	},
 	"unsynced": write(0, func(*os.File) {}),
