@@ -56,7 +56,7 @@ test('a program that answers nothing has the exit code for an unknown result', (
 
 test('the options become the keys of a scenario', () => {
   const { status } = maelstrom(
-    '-w txn-rw-register --bin txn.js --node-count 2 --concurrency 2n --time-limit 3 --rate 20 --latency 5 --latency-dist exponential --consistency-models read-committed,PL-3 --availability total --key-count 3 --max-txn-length 2 --max-writes-per-key 8 --nemesis pause,partition --test-count 1 --log-stderr',
+    '-w txn-rw-register --bin txn.js --node-count 2 --concurrency 2n --time-limit 3 --rate 20 --latency 5 --latency-dist exponential --consistency-models read-committed,PL-3 --availability 0.5 --key-count 3 --max-txn-length 2 --max-writes-per-key 8 --nemesis pause,partition --test-count 1 --log-stderr',
   );
   expect(status).toBe(0);
   const text = readFileSync(join(folder, 'out/maelstrom-txn-rw-register.yaml'), 'utf8');
@@ -64,7 +64,7 @@ test('the options become the keys of a scenario', () => {
     'latency: exponential(5ms)',
     'count: 4\n    arrivals: closed(think=exponential(200ms))',
     'keys: zipf(3, 1.5)\n    writesPerKey: 8\n    transactions: { txn: registers(2) }',
-    '- read-committed(app)\n  - serializable(app)\n  - ok-fraction(app) >= 100%',
+    '- read-committed(app)\n  - serializable(app)\n  - ok-fraction(app) >= 50%',
     'pause: "random(n)"',
     'partition: "halves(n)"',
   ])
@@ -74,12 +74,12 @@ test('the options become the keys of a scenario', () => {
 test.each([
   ['-w echo', /--bin/],
   ['--bin missing.js', /missing.js does not exist/],
-  ['--bin local.js -w ecko', /"echo"/],
+  ['--bin local.js -w ecko', /mean echo/],
   ['--bin local.js --rate 0', /--rate takes a number from/],
   ['--bin local.js --concurrency n2', /2n for two per node/],
-  ['--bin local.js --nemesis partitions', /"partition"/],
+  ['--bin local.js --nemesis partitions', /mean partition/],
   ['--bin local.js --nemesis partition --node-count 1', /tests nothing/],
-  ['--bin local.js --consistency-models serialisible', /"serializable"/],
+  ['--bin local.js --consistency-models serialisible', /mean serializable/],
 ])('%s has Maelstrom’s exit code for wrong arguments', (line, message) => {
   const { status, stderr } = maelstrom(line);
   expect([status, stderr]).toEqual([254, expect.stringMatching(message)]);

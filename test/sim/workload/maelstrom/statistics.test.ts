@@ -1,15 +1,16 @@
 /** The keys of a client group with a workload, and its statistics, on three nodes in a line. */
 import { expect, test } from 'vitest';
-import { runScenario } from '../../../../src/host/testing/run.js';
+import { simulate } from '../../../../src/experiment/run/simulate.js';
+import { evaluate } from '../../../../src/scenario/expectations/index.js';
 import { parseScenario } from '../../../../src/scenario/parse.js';
 import { printScenario } from '../../../../src/scenario/print.js';
 import { flood, statisticsIn } from './flood.js';
 
 /** The message reaches n/3 after 200 ms. */
-const SCHEDULE = `schedule: [
+const SCHEDULED = `workload: broadcast, schedule: [
   { at: 0ms, f: broadcast, value: 7, to: n/1 },
   { at: 150ms, f: read, to: n/3 },
-  { at: 250ms, f: read, to: n/3 } ]`;
+  { at: 250ms, f: read, to: n/3 } ]`.replaceAll('\n', '');
 
 const load = (clients: string, expectation = 'set-full(app)', more = '') =>
   flood(
@@ -18,11 +19,14 @@ const load = (clients: string, expectation = 'set-full(app)', more = '') =>
     `duration: 1s\nclients: { app: { target: n, ${clients} } }\nexpect: ["${expectation}"]\n${more}`,
   );
 
-const verdictOf = (expectation: string, more?: string) =>
-  runScenario(load(`workload: broadcast, ${SCHEDULE.replaceAll('\n', '')}`, expectation, more)).verdict;
+function verdictOf(expectation: string, more?: string) {
+  const { scenario, models } = load(SCHEDULED, expectation, more);
+  const { record } = simulate(scenario, models, { seed: '1' });
+  return evaluate(scenario.expect[0], { scenario, record }).verdict;
+}
 
 test('the statistics count the final read of each node', () => {
-  expect(statisticsIn(load(`workload: broadcast, ${SCHEDULE.replaceAll('\n', '')}`))).toMatchObject({
+  expect(statisticsIn(load(SCHEDULED))).toMatchObject({
     'messages-per-op(app)': 14 / 6,
     'messages-per-op(app.servers)': 2 / 6,
     'stable-latency(app.max)': 150e6,
