@@ -1,6 +1,8 @@
 /** Go programs as nodes. These tests need `go` on the PATH. */
 import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { afterEach, expect, test, vi } from 'vitest';
 import { simulate } from '../../../../src/experiment/run/simulate.js';
 import { createWatch } from '../../../../src/host/programs/realm.js';
@@ -87,8 +89,10 @@ test('a loop without calls is aborted, and the next run works', () => {
 
 test('memory does not grow with the number of seeds', () => {
   const { scenario, models } = doing('sleep', '{ at: 1s, for: 1ms, crash: n }', 'count: 5');
+  setFlagsFromString('--expose-gc');
   const after = (runs: number) => {
     for (let seed = 0; seed < runs; seed++) simulate(scenario, models, { seed: String(seed) });
+    runInNewContext('gc(); gc()');
     return process.memoryUsage.rss();
   };
   // Each of these 250 processes would keep at least 2 MB.
