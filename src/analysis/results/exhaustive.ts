@@ -35,7 +35,6 @@ export const exhaustive = record('The exhaustive search. Absent if the hunt did 
     oneOf('An input.', [
       'keys',
       'retries',
-      'duplicates of requests',
       'clocks',
       'random numbers',
       'the values of hunt.vary',

@@ -24,7 +24,7 @@ const BOUNDS = settings({
     min: 0,
     max: 20,
     default: 0,
-    doc: 'The most messages between nodes that arrive twice.',
+    doc: 'The most requests of clients and messages between nodes that arrive twice.',
   },
   overtakes: {
     kind: 'count',

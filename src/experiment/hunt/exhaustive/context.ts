@@ -101,11 +101,13 @@ class SearchContext {
   }
 
   private reply(
-    { from, id }: Request,
-    status: Reply['status'],
+    { from, id, duplicated }: Request,
+    given: Reply['status'],
     value: Json = null,
     tokens?: Reply['tokens'],
   ): void {
+    // The other copy of a duplicated request may still take effect.
+    const status = duplicated && given === 'fail' ? 'unknown' : given;
     this.send(from, { kind: 'reply', id, status, value: deepCopy(value), tokens } as Reply);
   }
 

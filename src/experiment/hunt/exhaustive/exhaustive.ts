@@ -245,7 +245,6 @@ class Campaign {
     const fixed = [
       system.clients.some(({ schedule, keys }) => !schedule && keys.count > 1) && 'keys',
       system.clients.some(({ attempts }) => attempts > 1) && 'retries',
-      system.boundsMax.duplicates > 0 && 'duplicates of requests',
       transitions.habitats[0]!.clocks !== 'unread' && 'clocks',
       transitions.hasDrawn && 'random numbers',
       this.hunting.vary.length > 0 && 'the values of hunt.vary',

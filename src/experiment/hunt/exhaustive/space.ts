@@ -14,7 +14,7 @@ import { type Hashed, keyOf } from './fingerprint.js';
 import type { Bounds } from './growth.js';
 import type { Histories, History } from './histories.js';
 import type { System } from './system.js';
-import type { Event, Local, Transition, Transitions } from './transitions.js';
+import { type Event, type Local, linkOf, type Transition, type Transitions } from './transitions.js';
 
 export interface Step {
   readonly transition: Transition;
@@ -107,7 +107,7 @@ export class Space {
   }
 
   private steps(state: State): State[] {
-    const { history, focus, locals, inboxes } = state;
+    const { history, focus, locals } = state;
     const all: State[] = [];
     const busy = this.isPrompt(state) && locals.find(({ next }) => next !== undefined);
     if (busy) {
@@ -126,8 +126,19 @@ export class Space {
     }
     if (history.operations.length < this.bounds.operations)
       for (const event of this.tables.histories.requestsAfter(history))
-        if (focus < 0 || event.node === focus) all.push(this.after(state, event, inboxes[event.node]!));
+        if (focus < 0 || event.node === focus) this.request(state, event, all);
     return all;
+  }
+
+  /** A request arrives at once, and its copy at any later time. On an ordered link, that is before the session's next request. */
+  private request(state: State, event: Event, all: State[]): void {
+    const { system, transitions } = this.tables;
+    let inbox = state.inboxes[event.node]!;
+    if (system.isOrdered && state.duplicates > 0) inbox = inbox.filter(({ from }) => from !== linkOf(event));
+    all.push(this.after(state, event, inbox));
+    if (state.duplicates === this.bounds.duplicates) return;
+    const { first, copy } = transitions.duplicated(event);
+    all.push(this.after(state, first, appended(inbox, copy), false, 1));
   }
 
   /** Even a link that loses nothing else loses what arrives while its node is down. */
@@ -160,7 +171,8 @@ export class Space {
     const inbox = state.inboxes[node]!;
     const deliver = (from: readonly Event[], index: number, overtakes: boolean) => {
       all.push(this.after(state, from[index]!, without(from, index), overtakes));
-      if (state.duplicates < this.bounds.duplicates)
+      // The copy of a client's request is not copied again.
+      if (state.duplicates < this.bounds.duplicates && from[index]!.from >= 0)
         all.push(this.after(state, from[index]!, from, overtakes, 1));
     };
     for (let i = 0; i < inbox.length; i++) {

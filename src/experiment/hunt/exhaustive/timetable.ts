@@ -22,10 +22,10 @@ import { withPlainNetwork } from '../explicit/record.js';
 import { LOST, type Sent } from '../explicit/steered-case.js';
 import { createMachine } from './context.js';
 import { groupIndexOf } from './histories.js';
-import type { Awaited, Clocks, Machine } from './machine.js';
+import type { Awaited, Machine } from './machine.js';
 import type { Step, Tables } from './space.js';
 import { habitatsIn, type System, worldOf } from './system.js';
-import { type Event, inputOf, type Transition } from './transitions.js';
+import { type Event, inputOf, type Transition, type Transitions } from './transitions.js';
 
 export interface Pace {
   readonly latency: Duration;
@@ -48,7 +48,7 @@ export function scenarioOf(
   seed: string,
 ): Scenario | undefined {
   const { system, transitions } = tables;
-  const timetable = new Timetable(system, pace, seed, transitions.habitats[0]!.clocks);
+  const timetable = new Timetable(system, transitions, pace, seed);
   const starts = transitions.starts.map((transition) => ({ transition, isCopy: false }));
   return [...starts, ...path].every((step) => timetable.add(step)) ? timetable.scenario() : undefined;
 }
@@ -80,12 +80,12 @@ class Timetable {
 
   constructor(
     private readonly system: System,
+    private readonly transitions: Transitions,
     private readonly pace: Pace,
     private readonly seed: string,
-    clocks: Clocks,
   ) {
     this.world = worldOf(system.scenario, system.models, seed);
-    this.machines = habitatsIn(this.world, clocks, false).map(createMachine);
+    this.machines = habitatsIn(this.world, transitions.habitats[0]!.clocks, false).map(createMachine);
     this.times = this.machines.map(() => []);
     this.downAt = this.machines.map(() => []);
     this.syncedAt = this.machines.map(() => 0);
@@ -114,6 +114,7 @@ class Timetable {
     this.times[event.node]!.push(at);
     this.last = Math.max(this.last, at);
     if (hasThrown) return true;
+    if (isCopy && event.source === 'client') this.postCopy(event, at - this.pace.latency);
     const { ctx } = machine.habitat.node;
     const { sent, replies } = machine.step(input, () => ctx.random());
     if (isUnheard) this.unheard.push(...replies.map(() => ({ node: event.node, at })));
@@ -131,8 +132,26 @@ class Timetable {
     return true;
   }
 
-  private post(from: NodeId, to: NodeId, message: Message, at: Instant): Posted {
-    const [sender, receiver] = [from, to].map((id) => this.world.nodes[id]!.name) as [string, string];
+  /** Posts a client's request that has arrived, so that its copy can follow. */
+  private postCopy(first: Event, at: Instant): void {
+    const request = first.message as Request;
+    const group = groupIndexOf(request);
+    const client = `${this.system.clients[group]!.name}/${this.sessionsOf(group).indexOf(request.session) + 1}`;
+    // A client may send before a fault that begins at the same instant.
+    const posted = this.post(client, first.node, request, at - 1);
+    posted.until = undefined;
+    this.onTheirWay.set(this.transitions.duplicated(first).copy, [posted]);
+  }
+
+  /** The sessions of a group of clients, in the order of the numbers that their clients get. */
+  private sessionsOf(group: number): number[] {
+    return [...new Set(this.schedules[group]!.map(({ client }) => client))];
+  }
+
+  /** @param from a node, or the name of a client */
+  private post(from: NodeId | string, to: NodeId, message: Message, at: Instant): Posted {
+    const sender = typeof from === 'string' ? from : this.world.nodes[from]!.name;
+    const receiver = this.world.nodes[to]!.name;
     const channel = channelOf(sender, receiver, message);
     this.messages.push({
       from: sender,
@@ -249,7 +268,7 @@ class Timetable {
     const duration = roundedUp(this.last + 2 * latency, 1);
     for (const node of this.machines.keys()) this.postpone(node, this.previous(node));
     const clients = scenario.clients.map((group, i) => {
-      const sessions = [...new Set(this.schedules[i]!.map(({ client }) => client))];
+      const sessions = this.sessionsOf(i);
       const schedule = this.schedules[i]!.map((each) => ({
         ...each,
         client: sessions.indexOf(each.client) + 1,

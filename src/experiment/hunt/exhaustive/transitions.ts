@@ -6,7 +6,7 @@
 
 import { deepCopy } from '../../../kernel/deep-copy.js';
 import { drawFrom, mix } from '../../../kernel/hash.js';
-import type { Message, NodeId, Reply } from '../../../model/message.js';
+import type { Message, NodeId, Reply, Request } from '../../../model/message.js';
 import { createMachine, RECORDER } from './context.js';
 import { Fingerprints, type Hashed, keyOf } from './fingerprint.js';
 import { type Awaited, CLOCK_READ, type Habitat, type Input, type Machine, type Output } from './machine.js';
@@ -18,7 +18,7 @@ export interface Event extends Hashed {
   /** A `timer` has a delay. Without one, it counts as a `message` to the node itself. */
   readonly source: 'start' | 'network' | 'client' | 'crash' | Awaited['source'];
   readonly message: Message | undefined;
-  /** The sender of a message over the network. */
+  /** The sender of a message over the network. For the copy of a client's request, it is {@link linkOf} that request. */
   readonly from: NodeId;
 }
 
@@ -48,6 +48,11 @@ export interface Transition {
   usedBy: unknown;
 }
 
+interface Duplicated {
+  readonly first: Event;
+  readonly copy: Event;
+}
+
 /** The work of a handler's call and of hashing a word, as multiples of that of a step of the search. */
 const WORK = { call: 2, word: 1 / 40 };
 /** One in this many returns to a state is checked, and so are the first of them. */
@@ -66,6 +71,7 @@ export class Transitions {
   private calls = 0;
   private returns = 0;
   private readonly events = new Map<number, Event>();
+  private readonly duplicates = new Map<Event, Duplicated>();
   private readonly locals = new Map<number, Local>();
   /** For each node, the machine of its last transition. */
   private readonly live: ({ readonly machine: Machine; readonly at: Local } | undefined)[] = [];
@@ -87,6 +93,17 @@ export class Transitions {
     const { low, high } = this.prints.of(node, source, message, from);
     const create = () => ({ low, high, node, source, message: deepCopy(message), from });
     return this.events.getOrInsertComputed(keyOf({ low, high }), create);
+  }
+
+  /** A client's request as it arrives if the network duplicates it, and its copy, which is then on its way. */
+  duplicated(request: Event): Duplicated {
+    return this.duplicates.getOrInsertComputed(request, () => {
+      const message = { ...request.message!, duplicated: true };
+      return {
+        first: this.event(request.node, 'client', message),
+        copy: this.event(request.node, 'network', message, linkOf(request)),
+      };
+    });
   }
 
   machineOf(node: NodeId): Machine {
@@ -203,6 +220,9 @@ export class Transitions {
     return own;
   }
 }
+
+/** Each session has links of its own. Their numbers are negative, unlike those of nodes. */
+export const linkOf = ({ message }: Event): number => -(message as Request).session;
 
 /** A receiver may change a message, so it gets a copy, unless the sender's own object is given. */
 export const inputOf = (from: Local | undefined, event: Event, message?: Message): Input =>

@@ -86,6 +86,55 @@ describe('a flaw is found only if the bounds allow what it needs', () => {
   });
 });
 
+describe('the request of a client may arrive twice', () => {
+  const single = (stated: string) =>
+    scenarioOf('', `network: { duplicate: 1% }\n${bounds(stated)}`).replace('count: 2', 'count: 1');
+  /** Ignores a write if `isRepeated` says so, given the sequence number of the last write of its session. */
+  const deduplicating = (isRepeated) =>
+    register(
+      (state, request, ctx) => {
+        if (isRepeated(request.sequence, state.last[request.session])) return;
+        state.last[request.session] = request.sequence;
+        volatile(state, request, ctx);
+      },
+      { init: () => ({ value: null, last: {} }) },
+    );
+
+  test('a write that is applied again fails in the simulator', () => {
+    expect(searched(single('operations: 3'), register(volatile)).failure).toBeUndefined();
+    const { failure } = searched(single('operations: 3, duplicates: 1'), register(volatile));
+    expect(failure?.scenario.faults).toMatchObject([
+      { action: { kind: 'hold-next', copy: true, message: 'write', from: { group: 'app' } } },
+    ]);
+  });
+
+  test('a table of sessions makes the copy harmless', () => {
+    const model = deduplicating((sequence, last = 0) => sequence <= last);
+    expect(searched(single('operations: 3, duplicates: 1'), model).result.searches).toMatchObject([
+      { finished: [{ operations: 3, duplicates: 1 }], unfinished: [] },
+    ]);
+  });
+
+  test('on an ordered link, the copy does not follow the next request of its session', () => {
+    const model = deduplicating((sequence, last) => sequence === last);
+    const ordered = { ...model, assumes: () => ({ never: ['message-reordered'] }) };
+    const text = single('operations: 3, duplicates: 1');
+    expect(searched(text, model).failure).toBeDefined();
+    expect(searched(text, ordered).result.searches).toMatchObject([{ finished: [{ operations: 3 }] }]);
+  });
+
+  test('a refusal of one copy does not say that the operation had no effect', () => {
+    const model = register((state, request, ctx) => {
+      if (state.isWarm) return volatile(state, request, ctx);
+      state.isWarm = true;
+      ctx.fail(request, 'not ready');
+    });
+    expect(searched(single('duplicates: 1'), model).result.searches).toMatchObject([
+      { finished: [{ operations: 2, duplicates: 1 }], unfinished: [] },
+    ]);
+  });
+});
+
 test('a correct model holds, and the result lists what was finished and what was not', () => {
   const { result, failure } = searched(scenarioOf(), register(durable));
   expect(failure).toBeUndefined();
