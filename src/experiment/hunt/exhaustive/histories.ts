@@ -68,8 +68,10 @@ export class Histories {
       const after = operations
         .flatMap(({ request, reply }) => (reply ? request.id : []))
         .sort((a, b) => a - b);
-      if (event.source === 'client')
-        operations.push({ node: event.node, request: event.message as Request, after, reply: undefined });
+      if (event.source === 'client') {
+        const { duplicated: _, ...request } = event.message as Request;
+        operations.push({ node: event.node, request, after, reply: undefined });
+      }
       for (const { id, status, value, tokens } of replies) {
         const i = operations.findIndex(({ request }) => request.id === id);
         const first = operations[i]?.reply;

@@ -33,12 +33,15 @@ export interface Pace {
   readonly gap: Duration;
   /** Whether all steps keep their order. Otherwise only those of each node do, which needs fewer faults. */
   readonly isTotal: boolean;
+  /** Whether messages overtake a timer without a delay. They must then arrive at the very instant at which it is set. */
+  readonly hasTies: boolean;
 }
 
 /** The second is so quick that a whole path fits before most timers fire. */
 export const PACES: readonly Pace[] = [
-  { latency: MILLISECOND, gap: 10 * MICROSECOND, isTotal: false },
-  { latency: MICROSECOND, gap: MICROSECOND / 10, isTotal: true },
+  { latency: MILLISECOND, gap: 10 * MICROSECOND, isTotal: false, hasTies: false },
+  { latency: MICROSECOND, gap: MICROSECOND / 10, isTotal: true, hasTies: false },
+  { latency: MICROSECOND, gap: MICROSECOND / 10, isTotal: false, hasTies: true },
 ];
 
 export function scenarioOf(
@@ -48,9 +51,15 @@ export function scenarioOf(
   seed: string,
 ): Scenario | undefined {
   const { system, transitions } = tables;
-  const timetable = new Timetable(system, transitions, pace, seed);
-  const starts = transitions.starts.map((transition) => ({ transition, isCopy: false }));
-  return [...starts, ...path].every((step) => timetable.add(step)) ? timetable.scenario() : undefined;
+  const steps = [...transitions.starts.map((transition) => ({ transition, isCopy: false })), ...path];
+  const earliest = new Map<Step, Instant>();
+  for (let tries = 0; tries < steps.length; tries++) {
+    const timetable = new Timetable(system, transitions, pace, seed);
+    if (steps.every((step) => timetable.add(step, earliest.get(step)))) return timetable.scenario();
+    if (timetable.tooEarly === undefined) break;
+    earliest.set(timetable.tooEarly.step, timetable.tooEarly.notBefore);
+  }
+  return undefined;
 }
 
 /** The largest factor of the fault `slow`. */
@@ -59,6 +68,10 @@ const SLOW_MAX = 1_000_000;
 type Posted = { -readonly [K in keyof Sent]: Sent[K] } & { readonly receiver: NodeId };
 
 class Timetable {
+  /** A step that has set a timer without a delay before the message that must overtake it can arrive. */
+  tooEarly: { readonly step: Step; readonly notBefore: Instant } | undefined;
+  /** For each node, its last step. */
+  private readonly lastSteps: Step[] = [];
   private readonly world: World;
   private readonly machines: readonly Machine[];
   /** For each node, the times of its steps. */
@@ -92,8 +105,13 @@ class Timetable {
     this.schedules = system.clients.map(() => []);
   }
 
-  /** Returns false if the step cannot come next. */
-  add({ transition, isCopy, isUnheard }: Step): boolean {
+  /**
+   * Returns false if the step cannot come next.
+   *
+   * @param earliest the time before which its message must not arrive
+   */
+  add(step: Step, earliest: Instant = 0): boolean {
+    const { transition, isCopy, isUnheard } = step;
     const { from, event, hasThrown } = transition;
     const machine = this.machines[event.node]!;
     const posted = isCopy ? this.onTheirWay.get(event)?.[0] : this.onTheirWay.get(event)?.shift();
@@ -108,9 +126,15 @@ class Timetable {
     const at = awaited
       ? this.whenAwaited(awaited, event.node)
       : posted
-        ? this.arrival(posted, event.node)
-        : this.whenCaused(transition);
+        ? this.arrival(posted, event.node, earliest)
+        : this.whenCaused(transition, earliest);
     if (at === undefined) return false;
+    if (this.isTied(event.node) && at > this.previous(event.node)) {
+      // With the gap, the message is held, and so follows what is sent at the instant of its release.
+      this.tooEarly = { step: this.lastSteps[event.node]!, notBefore: at + this.pace.gap };
+      return false;
+    }
+    this.lastSteps[event.node] = step;
     this.times[event.node]!.push(at);
     this.last = Math.max(this.last, at);
     if (hasThrown) return true;
@@ -171,10 +195,23 @@ class Timetable {
     return this.pace.isTotal ? this.last : this.times[node]!.at(-1)!;
   }
 
-  private arrival(posted: Posted, node: NodeId): Instant {
-    const { latency, gap } = this.pace;
+  /** Whether the next step of a node must be at the same instant as its last one. */
+  private isTied(node: NodeId): boolean {
+    const { awaited } = this.machines[node]!;
+    return this.pace.hasTies && awaited.some(({ source, delay }) => source === 'timer' && delay === 0);
+  }
+
+  private gapAt(node: NodeId): Duration {
+    return this.isTied(node) ? 0 : this.pace.gap;
+  }
+
+  private arrival(posted: Posted, node: NodeId, earliest: Instant): Instant {
+    const { latency } = this.pace;
     const natural = posted.at + latency;
-    const at = natural > this.previous(node) ? natural : this.previous(node) + gap;
+    const at = Math.max(
+      earliest,
+      natural > this.previous(node) ? natural : this.previous(node) + this.gapAt(node),
+    );
     if (posted.until !== LOST) posted.copyUntil = at - latency;
     else posted.until = at === natural ? undefined : at - latency;
     return at;
@@ -220,14 +257,17 @@ class Timetable {
   }
 
   /** The time of a start, a crash or a client's request. */
-  private whenCaused({ from, event }: Transition): Instant {
+  private whenCaused({ from, event }: Transition, earliest: Instant): Instant {
     if (from === undefined) return 0;
     const { latency, gap } = this.pace;
     const { node, message } = event;
     const { name } = this.world.nodes[node]!;
     if (event.source === 'client') {
       const { f, key = null, value = null } = message as Request;
-      const at = Math.max(this.previous(node) - latency, this.repliedAt) + gap;
+      const at = Math.max(
+        Math.max(this.previous(node) + this.gapAt(node), earliest) - latency,
+        this.repliedAt + gap,
+      );
       const operation = { at, client: (message as Request).session, f, key, value, to: [numberOf(name)] };
       this.schedules[groupIndexOf(message as Request)]!.push(operation);
       return at + latency;

@@ -63,11 +63,25 @@ describe('a flaw is found only if the bounds allow what it needs', () => {
     },
   };
 
+  // The second node passes each write on once, so only the copy of its own message can do harm.
+  const relayed = {
+    init: () => ({ value: null, ids: [] }),
+    on: {
+      request(state, request, ctx) {
+        if (request.f === 'read' && ctx.self === 0) return ctx.ok(request, state.value);
+        if (request.f === 'read' || ctx.self === 0 || state.ids.includes(request.id)) return;
+        state.ids.push(request.id);
+        ctx.send(0, { kind: 'set', request });
+      },
+      set: halves.on.set,
+    },
+  };
+
   test.each([
     ['crashes', register(volatile), ''],
     ['timeouts', expiring, ''],
     ['overtakes', halves, ''],
-    ['duplicates', register(volatile), 'network: { duplicate: 1% }'],
+    ['duplicates', relayed, 'network: { duplicate: 1% }'],
   ])('%s', (bound, model, more) => {
     const operations = bound === 'duplicates' ? 3 : 2;
     const within = (count: number) =>
@@ -132,6 +146,50 @@ describe('the request of a client may arrive twice', () => {
     expect(searched(single('duplicates: 1'), model).result.searches).toMatchObject([
       { finished: [{ operations: 2, duplicates: 1 }], unfinished: [] },
     ]);
+  });
+});
+
+describe('a timer without a delay', () => {
+  const swaps = (text: string) => text.replace('read: 50%, write: 50%', 'cas: 100%');
+  /** Compares now and swaps later. The second node passes requests on. */
+  const deferring = (isTaken: (request, state) => boolean) => ({
+    init: () => ({ value: null, waiting: 0 }),
+    on: {
+      request(state, request, ctx) {
+        if (ctx.self !== 0) ctx.send(0, { ...request, isForwarded: true });
+        else if (!isTaken(request, state)) ctx.fail(request, 'busy');
+        else if (state.value !== request.value[0]) ctx.no(request);
+        else {
+          state.waiting++;
+          ctx.after(0, { kind: 'swap', request });
+        }
+      },
+      swap(state, { request }, ctx) {
+        Object.assign(state, { value: request.value[1], waiting: state.waiting - 1 });
+        ctx.ok(request, request.value);
+      },
+    },
+  });
+
+  test.each([
+    ['a request', (request) => !request.isForwarded],
+    ['a message that is sent later', (request, { waiting }) => waiting === Number(request.isForwarded ?? 0)],
+  ])('is overtaken in the simulator by %s', (_, isTaken) => {
+    const { failure } = searched(
+      swaps(scenarioOf('never: [crash]', bounds('overtakes: 1'))),
+      deferring(isTaken),
+    );
+    expect(failure?.outcome.failures).toMatchObject([{ signature: 'linearizable(app)' }]);
+  });
+
+  test('that only a later request can overtake leaves no claim of coverage', () => {
+    const model = register((_state, request, ctx) => {
+      ctx.ok(request, request.value);
+      ctx.after(0, { kind: 'done', request });
+    });
+    expect(searched(scenarioOf('never: [crash]'), model)).toEqual({
+      result: { searches: [], obstacle: expect.stringContaining('no run could repeat them') },
+    });
   });
 });
 
