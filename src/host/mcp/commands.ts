@@ -6,6 +6,8 @@ export interface CommandTool {
   readonly description: string;
   /** Each input is passed as the option of the same name, except `seconds`, `advice` and the scenarios. */
   readonly inputs: z.ZodRawShape;
+  /** The defaults that depend on other inputs. */
+  readonly defaults?: (inputs: Inputs) => Inputs;
   /** The options that enforce the time budget. Absent if the command does not simulate. */
   readonly budget?: (ms: number) => readonly string[];
 }
@@ -15,6 +17,7 @@ export type Inputs = Readonly<Record<string, unknown>>;
 /** This budget plus the time for the report stays within 60 seconds, which is the timeout of most clients. */
 export const SECONDS_DEFAULT = 30;
 const SECONDS_MAX = 3600;
+const HUNT_RUNS = 1000;
 
 const texts = (description: string) => z.array(z.string()).optional().describe(description);
 const count = z.number().int().min(1);
@@ -97,20 +100,33 @@ export const COMMANDS: Readonly<Record<string, CommandTool>> = {
   hunt: {
     description:
       'Search for a violation of a correctness expectation, such as linearizable(app), in many runs with random faults. Shrinks a failure to a minimal scenario.',
-    inputs: { ...simulating, advice, runs: count.default(1000).describe('The number of runs.') },
+    inputs: {
+      ...simulating,
+      advice,
+      runs: count.optional().describe(`The number of runs. Default: ${HUNT_RUNS}.`),
+      exhaustive: z
+        .boolean()
+        .optional()
+        .describe('True tries every order of events in small cases, in place of random runs.'),
+    },
+    defaults: ({ exhaustive }) => (exhaustive ? {} : { runs: HUNT_RUNS }),
     budget: (ms) => [...budget(ms * 0.7), `--shrink-for=${Math.ceil(ms * 0.3)}ms`],
   },
 };
 
 /**
  * Returns the scenario files and the options. Options are written as `--name=value`, so that a value is never parsed as
- * an option.
+ * an option. A boolean is an option without a value.
  */
 export function argumentsOf(inputs: Inputs): { readonly files: string[]; readonly options: string[] } {
   const { file, scenario, secondFile, secondScenario, seconds: _, advice: searches, ...others } = inputs;
   const pairs = [[file, scenario], ...((secondFile ?? secondScenario) ? [[secondFile, secondScenario]] : [])];
   const options = Object.entries(others).flatMap(([name, values]) =>
-    [values ?? []].flat().map((value) => `--${name}=${value}`),
+    typeof values === 'boolean'
+      ? values
+        ? `--${name}`
+        : []
+      : [values ?? []].flat().map((value) => `--${name}=${value}`),
   );
   return {
     files: pairs.map((pair) => fileOf(...(pair as [string | undefined, string | undefined]))),

@@ -68,7 +68,11 @@ async function callCommand(
 ): Promise<CallToolResult> {
   const seconds = Number(inputs.seconds ?? SECONDS_DEFAULT);
   const budget = COMMANDS[name]!.budget?.(seconds * 1000);
-  const { files, options } = argumentsOf({ ...inputs, jobs: budget && jobs });
+  const { files, options } = argumentsOf({
+    ...COMMANDS[name]!.defaults?.(inputs),
+    ...inputs,
+    jobs: budget && jobs,
+  });
   const began = performance.now();
   const onProgress = (message: string) => {
     const progressToken = _meta?.progressToken;

@@ -140,6 +140,22 @@ describe('the commands', () => {
     expect((await call('hunt', { file: 'inner/hunts/store.yaml' })).text).toContain('broken.yaml');
   });
 
+  test('hunt makes an exhaustive search, and names the bounds that it has covered', async () => {
+    const search = async (operations: number) => {
+      const set = [`hunt.exhaustive.operations=${operations}`];
+      return (await call('hunt', { file: 'store.yaml', exhaustive: true, set, seconds: 200, advice: false }))
+        .data;
+    };
+    expect(await search(1)).toMatchObject({
+      verdict: 'pass',
+      findings: expect.arrayContaining([expect.stringMatching(/holds in all .* with 1 operation/)]),
+    });
+    expect(await search(2)).toMatchObject({
+      verdict: 'fail',
+      answer: expect.stringContaining('exhaustive search'),
+    });
+  });
+
   test('an expired budget returns the completed runs, after reporting progress', async () => {
     const onprogress = vi.fn();
     // Without a pilot run, the first report is about the measured runs.
