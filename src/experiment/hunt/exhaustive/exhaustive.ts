@@ -17,6 +17,7 @@ import { boundsUpTo, frontierOf, growingBounds, maximal } from './growth.js';
 import { Histories } from './histories.js';
 import { checkedInvariants } from './invariants.js';
 import { CLOCK_READ, type Clocks } from './machine.js';
+import { BYTES_MAX } from './memory.js';
 import { Search, type Subject } from './search.js';
 import { shortened } from './shorten.js';
 import type { State, Step, Tables } from './space.js';
@@ -28,6 +29,8 @@ import { Unsearchable } from './unsearchable.js';
 export interface ExhaustiveOptions {
   /** The budget, in steps of the search. */
   readonly work: number;
+  /** The memory at which the search ends. Tests lower it. */
+  readonly bytesMax?: number;
   /** False for a plain search, against which tests check the reductions. */
   readonly reduces?: boolean;
 }
@@ -41,9 +44,6 @@ export interface Searched {
 /** The work of the search in a default hunt, with `--exhaustive`, and with bounds that the file states. */
 export const EXHAUSTIVE_WORK = { beside: 5_000_000, alone: 30_000_000, stated: 300_000_000 };
 
-/** These keep the memory below 1 GB. */
-const STATES_MAX = 12_000_000;
-const TRANSITIONS_MAX = 600_000;
 /** The work of one turn of a search. */
 const TURN = 20_000;
 /** The violations that are tried in the simulator before the search gives up, and the seeds for each. */
@@ -168,7 +168,9 @@ class Campaign {
   }
 
   private fitsMemory(): boolean {
-    return sumOf(this.series, statesIn) < STATES_MAX && this.tables.transitions.size < TRANSITIONS_MAX;
+    const { transitions, histories } = this.tables;
+    const searches = sumOf(this.series, ({ running }) => sumOf(running, ({ search }) => search.bytes));
+    return searches + transitions.bytes + histories.bytes < (this.options.bytesMax ?? BYTES_MAX);
   }
 
   private takeTurn(search: Search, until: number): Searched['failure'] {

@@ -6,6 +6,7 @@
 
 import { put } from '../../../kernel/collect.js';
 import { hashOf, scramble } from '../../../kernel/hash.js';
+import { BYTES } from './memory.js';
 import { Unsearchable } from './unsearchable.js';
 
 /** Two independent words of 32 bits. */
@@ -29,13 +30,18 @@ const TAG = {
   end: 9,
   cycle: 10,
   shared: 11,
+  longText: 12,
 };
+/** The hashes of texts up to this length are kept. */
+const SHORT_TEXT_MAX = 64;
 const FLOAT = new Float64Array(1);
 const WORDS = new Int32Array(FLOAT.buffer);
 
 export class Fingerprints {
   /** The number of words that have been hashed. */
   words = 0;
+  /** Those of the last call of `of`. */
+  lastWords = 0;
   private low = 0;
   private high = 0;
   /** The containers around the current value. */
@@ -45,6 +51,10 @@ export class Fingerprints {
   private sharedCount = 0;
   private readonly texts = new Map<string, Hashed>();
   private readonly classes = new Map<object, string>();
+
+  get bytes(): number {
+    return BYTES.text * this.texts.size;
+  }
 
   /** From now on, this object is equal only to others with the same number. */
   share(value: object, number: number = ++this.sharedCount): number {
@@ -56,7 +66,9 @@ export class Fingerprints {
     this.low = 0;
     this.high = 1;
     this.open.length = 0;
+    const before = this.words;
     for (const value of values) this.add(value);
+    this.lastWords = this.words - before;
     return { low: scramble(this.low), high: scramble(this.high) };
   }
 
@@ -96,6 +108,11 @@ export class Fingerprints {
   }
 
   private addText(text: string): void {
+    if (text.length > SHORT_TEXT_MAX) {
+      this.tagged(TAG.longText, text.length);
+      for (let i = 0; i < text.length; i += 2) this.word(text.charCodeAt(i) | (text.charCodeAt(i + 1) << 16));
+      return;
+    }
     const { low, high } = this.texts.get(text) ?? put(this.texts, text, hashText(text));
     this.tagged(TAG.text ^ (high << 4), low);
   }

@@ -16,6 +16,7 @@ import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import { valueKindOf } from '../../../sim/workload/mix.js';
 import { createRecorder } from '../../../sim/workload/recorder.js';
 import { type Hashed, keyOf } from './fingerprint.js';
+import { BYTES } from './memory.js';
 import type { System } from './system.js';
 import type { Event, Transition, Transitions } from './transitions.js';
 
@@ -47,6 +48,8 @@ export class Histories {
   /** Whether an operation has got a reply that differs from its first one. */
   hasSecondReply = false;
   private checks = 0;
+  /** The successors that all histories list. */
+  private entries = 0;
   private readonly all = new Map<number, History>();
 
   constructor(
@@ -60,10 +63,15 @@ export class Histories {
     return CHECK_WORK * this.checks;
   }
 
+  get bytes(): number {
+    return BYTES.history * this.all.size + BYTES.entry * this.entries;
+  }
+
   after(history: History, transition: Transition): History {
     const { event, replies } = transition;
     if (event.source !== 'client' && replies.length === 0) return history;
     return history.next.getOrInsertComputed(transition, () => {
+      this.entries++;
       const operations = [...history.operations];
       const after = operations
         .flatMap(({ request, reply }) => (reply ? request.id : []))

@@ -4,6 +4,7 @@ import { sumOf } from '../../../kernel/collect.js';
 import { scramble } from '../../../kernel/hash.js';
 import type { Bounds } from './growth.js';
 import { violatesInvariant } from './invariants.js';
+import { BYTES } from './memory.js';
 import { Seen } from './seen.js';
 import { isIgnored, pathTo, placeOnLink, Space, type State, type Tables, UNREDUCED } from './space.js';
 import type { Local, Transition } from './transitions.js';
@@ -57,6 +58,14 @@ export class Search {
 
   get states(): number {
     return this.seen.size;
+  }
+
+  get bytes(): number {
+    return (
+      BYTES.hash * (this.seen.size + this.monitored.size) +
+      BYTES.openState * this.open.length +
+      BYTES.entry * (this.taken.size + this.dropped.size)
+    );
   }
 
   get isDone(): boolean {

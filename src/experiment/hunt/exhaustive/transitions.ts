@@ -10,6 +10,7 @@ import type { Message, NodeId, Reply, Request } from '../../../model/message.js'
 import { createMachine, RECORDER } from './context.js';
 import { Fingerprints, type Hashed, keyOf } from './fingerprint.js';
 import { type Awaited, CLOCK_READ, type Habitat, type Input, type Machine, type Output } from './machine.js';
+import { BYTES } from './memory.js';
 import { Unsearchable } from './unsearchable.js';
 
 /** Something that can happen to a node. Equal events are one object. */
@@ -62,13 +63,14 @@ export const QUICK: readonly Event['source'][] = ['message', 'job', 'sync'];
 const NOTHING: readonly never[] = [];
 
 export class Transitions {
-  /** The number of transitions in the tables. */
-  size = 0;
   hasDrawn = false;
   readonly prints = new Fingerprints();
   /** For each node, its first start. */
   readonly starts: readonly Transition[];
   private calls = 0;
+  private size = 0;
+  /** The words of the messages and replies in the tables. */
+  private keptWords = 0;
   private returns = 0;
   private readonly events = new Map<number, Event>();
   private readonly duplicates = new Map<Event, Duplicated>();
@@ -85,14 +87,26 @@ export class Transitions {
     return WORK.call * this.calls + WORK.word * this.prints.words;
   }
 
+  get bytes(): number {
+    return (
+      BYTES.transition * this.size +
+      BYTES.local * this.locals.size +
+      BYTES.event * this.events.size +
+      BYTES.word * this.keptWords +
+      this.prints.bytes
+    );
+  }
+
   of(local: Local, event: Event): Transition {
     return local.transitions.get(event) ?? this.compute(local, event);
   }
 
   event(node: NodeId, source: Event['source'], message?: Message, from = node): Event {
     const { low, high } = this.prints.of(node, source, message, from);
-    const create = () => ({ low, high, node, source, message: deepCopy(message), from });
-    return this.events.getOrInsertComputed(keyOf({ low, high }), create);
+    return this.events.getOrInsertComputed(keyOf({ low, high }), () => {
+      this.keptWords += this.prints.lastWords;
+      return { low, high, node, source, message: deepCopy(message), from };
+    });
   }
 
   /** A client's request as it arrives if the network duplicates it, and its copy, which is then on its way. */
@@ -140,6 +154,10 @@ export class Transitions {
     try {
       const { sent, replies } = this.apply(machine, transition);
       const events = sent.map(({ to, message }) => this.event(to, 'network', message, node));
+      if (replies.length > 0) {
+        this.prints.of(replies);
+        this.keptWords += this.prints.lastWords;
+      }
       Object.assign(
         transition,
         { to: this.localOf(machine, transition) },

@@ -63,13 +63,13 @@ describe('a flaw is found only if the bounds allow what it needs', () => {
     },
   };
 
-  // The second node passes each write on once, so only the copy of its own message can do harm.
+  // A node passes each write on once, so only the copy of that message can do harm.
   const relayed = {
     init: () => ({ value: null, ids: [] }),
     on: {
       request(state, request, ctx) {
         if (request.f === 'read' && ctx.self === 0) return ctx.ok(request, state.value);
-        if (request.f === 'read' || ctx.self === 0 || state.ids.includes(request.id)) return;
+        if (request.f === 'read' || state.ids.includes(request.id)) return;
         state.ids.push(request.id);
         ctx.send(0, { kind: 'set', request });
       },
@@ -200,6 +200,30 @@ test('a correct model holds, and the result lists what was finished and what was
   expect(finished).toContainEqual(expect.objectContaining({ operations: 3, timeouts: null }));
   expect(unfinished).not.toEqual([]);
   expect(searched(scenarioOf(), register(durable)).result).toEqual(result);
+});
+
+describe('a search ends unfinished when its memory is full', () => {
+  const remembering = (extra: (ids: number[]) => unknown) =>
+    register(
+      (state, request, ctx) => {
+        volatile(state, request, ctx);
+        state.ids = [...(state.ids ?? []), request.id];
+        ctx.send(1, { kind: 'note', extra: extra(state.ids) });
+      },
+      { on: { note: () => undefined } },
+    );
+  const reached = (model) => {
+    const options = { work: Infinity, bytesMax: 3_000_000 };
+    const [search] = searched(scenarioOf('', bounds('operations: 20')), model, options).result.searches;
+    return search!.unfinished[0]!;
+  };
+
+  test.each([
+    ['lists', (ids) => [ids, Array(30_000).fill(0)]],
+    ['texts', (ids) => String(ids).padEnd(100_000)],
+  ])('large %s in messages fill it sooner', (_, extra) => {
+    expect(reached(remembering(extra)).operations).toBeLessThan(reached(remembering(String)).operations);
+  });
 });
 
 test('a group that never crashes is not crashed', () => {
