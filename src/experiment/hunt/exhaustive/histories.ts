@@ -32,7 +32,7 @@ interface Begun {
 export interface History extends Hashed {
   readonly operations: readonly Begun[];
   readonly hasSuccess: boolean;
-  readonly next: WeakMap<Transition, History>;
+  readonly next: Map<Transition, History>;
   /** These two are computed on demand. */
   requests: readonly Event[] | undefined;
   isViolated: boolean | undefined;
@@ -51,6 +51,7 @@ export class Histories {
   /** The successors that all histories list. */
   private entries = 0;
   private readonly all = new Map<number, History>();
+  private readonly withoutReplies = new Map<Transition, Transition>();
 
   constructor(
     private readonly system: System,
@@ -92,6 +93,15 @@ export class Histories {
     });
   }
 
+  /** Like `after`, if no reply of the transition reaches its client. */
+  afterUnheard(history: History, transition: Transition): History {
+    const silent = this.withoutReplies.getOrInsertComputed(transition, () => ({
+      ...transition,
+      replies: [],
+    }));
+    return this.after(history, silent);
+  }
+
   /** The requests with which an operation may begin. */
   requestsAfter(history: History): readonly Event[] {
     const { clients, world } = this.system;
@@ -128,7 +138,7 @@ export class Histories {
       high,
       operations,
       hasSuccess: operations.some(({ reply }) => reply?.status === 'ok'),
-      next: new WeakMap(),
+      next: new Map(),
       requests: undefined,
       isViolated: operations.length === 0 ? false : undefined,
     }));

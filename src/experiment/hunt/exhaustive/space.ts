@@ -101,7 +101,7 @@ export class Space {
       all.push({
         ...next,
         isUnheard: true,
-        history: histories.after(state.history, { ...next.transition!, replies: [] }),
+        history: histories.afterUnheard(state.history, next.transition!),
       });
     return all;
   }
