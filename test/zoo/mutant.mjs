@@ -68,10 +68,8 @@ export async function loadParts(dist = join(ROOT, 'dist')) {
   const { runCase } = await load('src/experiment/hunt/case.js');
   const { generateScenario } = await load('src/experiment/hunt/generate.js');
   const { minimise } = await load('src/experiment/hunt/minimal.js');
-  const { searchExhaustively } = await load('src/experiment/hunt/exhaustive/exhaustive.js');
-  const { withHuntDefaults } = await load('src/scenario/defaults/apply.js');
   const models = new Map(builtinModels.map((model) => [model.name, model]));
-  return { models, families, runCase, generateScenario, minimise, searchExhaustively, withHuntDefaults };
+  return { models, families, runCase, generateScenario, minimise };
 }
 
 function transpiled(text, file) {
