@@ -3,7 +3,7 @@
 # foretell hunt --exhaustive finishes these bounds within a minute. The first election takes two timeouts, because a
 # node that has just started refuses its vote until its own timer has fired.
 name: Raft, in every order
-question: Does Raft stay correct in every order of the events of an election, an operation and a crash?
+question: Does Raft stay correct in every order of the events of an election and two operations?
 duration: 3s
 nodes:
   db: { model: consensus/raft, count: 3 }
@@ -17,4 +17,4 @@ clients:
 expect:
   - linearizable(app)
 hunt:
-  exhaustive: { operations: 1, crashes: 1, timeouts: 2 }
+  exhaustive: { operations: 2, timeouts: 2 }

@@ -2,7 +2,7 @@
 #
 # foretell hunt --exhaustive finishes these bounds within a minute.
 name: A leader with followers, in every order
-question: Is a store with a leader linearizable in every order of the events of two operations and a crash?
+question: Is a store with a leader linearizable in every order of the events of two operations and two crashes?
 duration: 3s
 nodes:
   db: { model: replication/leader-follower, count: 3 }
@@ -16,4 +16,4 @@ clients:
 expect:
   - linearizable(app)
 hunt:
-  exhaustive: { operations: 2, crashes: 1 }
+  exhaustive: { operations: 2, crashes: 2 }

@@ -2,7 +2,7 @@
 #
 # foretell hunt --exhaustive finishes these bounds within a minute.
 name: Quorums, in every order
-question: Does a client of a leaderless store read its own write in every order of the events of two operations?
+question: Does a client of a leaderless store read its own write in every order of the events of two operations and a crash?
 duration: 3s
 nodes:
   db: { model: replication/leaderless, count: 3 }
@@ -16,4 +16,4 @@ clients:
 expect:
   - read-your-writes(app)
 hunt:
-  exhaustive: { operations: 2 }
+  exhaustive: { operations: 2, crashes: 1 }
