@@ -32,13 +32,7 @@ export const exhaustive = record('The exhaustive search. Absent if the hunt did 
   ),
   fixed: list(
     'What the system has, and the search has not varied.',
-    oneOf('An input.', [
-      'keys',
-      'retries',
-      'clocks',
-      'random numbers',
-      'the values of hunt.vary',
-    ]),
+    oneOf('An input.', ['keys', 'retries', 'clocks', 'random numbers', 'the values of hunt.vary']),
   ).exactOptional(),
   isStated: mark('Present if the file states the bounds.'),
   obstacle: text('Why there was no search.').exactOptional(),
