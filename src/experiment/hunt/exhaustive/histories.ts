@@ -16,6 +16,7 @@ import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import { valueKindOf } from '../../../sim/workload/mix.js';
 import { createRecorder } from '../../../sim/workload/recorder.js';
 import { type Hashed, keyOf } from './fingerprint.js';
+import { BYTES } from './memory.js';
 import type { System } from './system.js';
 import type { Event, Transition, Transitions } from './transitions.js';
 
@@ -31,7 +32,7 @@ interface Begun {
 export interface History extends Hashed {
   readonly operations: readonly Begun[];
   readonly hasSuccess: boolean;
-  readonly next: WeakMap<Transition, History>;
+  readonly next: Map<Transition, History>;
   /** These two are computed on demand. */
   requests: readonly Event[] | undefined;
   isViolated: boolean | undefined;
@@ -47,7 +48,10 @@ export class Histories {
   /** Whether an operation has got a reply that differs from its first one. */
   hasSecondReply = false;
   private checks = 0;
+  /** The successors that all histories list. */
+  private entries = 0;
   private readonly all = new Map<number, History>();
+  private readonly withoutReplies = new Map<Transition, Transition>();
 
   constructor(
     private readonly system: System,
@@ -60,16 +64,23 @@ export class Histories {
     return CHECK_WORK * this.checks;
   }
 
+  get bytes(): number {
+    return BYTES.history * this.all.size + BYTES.entry * this.entries;
+  }
+
   after(history: History, transition: Transition): History {
     const { event, replies } = transition;
     if (event.source !== 'client' && replies.length === 0) return history;
     return history.next.getOrInsertComputed(transition, () => {
+      this.entries++;
       const operations = [...history.operations];
       const after = operations
         .flatMap(({ request, reply }) => (reply ? request.id : []))
         .sort((a, b) => a - b);
-      if (event.source === 'client')
-        operations.push({ node: event.node, request: event.message as Request, after, reply: undefined });
+      if (event.source === 'client') {
+        const { duplicated: _, ...request } = event.message as Request;
+        operations.push({ node: event.node, request, after, reply: undefined });
+      }
       for (const { id, status, value, tokens } of replies) {
         const i = operations.findIndex(({ request }) => request.id === id);
         const first = operations[i]?.reply;
@@ -80,6 +91,15 @@ export class Histories {
         operations.sort((a, b) => a.after.length - b.after.length || a.request.id - b.request.id),
       );
     });
+  }
+
+  /** Like `after`, if no reply of the transition reaches its client. */
+  afterUnheard(history: History, transition: Transition): History {
+    const silent = this.withoutReplies.getOrInsertComputed(transition, () => ({
+      ...transition,
+      replies: [],
+    }));
+    return this.after(history, silent);
   }
 
   /** The requests with which an operation may begin. */
@@ -118,7 +138,7 @@ export class Histories {
       high,
       operations,
       hasSuccess: operations.some(({ reply }) => reply?.status === 'ok'),
-      next: new WeakMap(),
+      next: new Map(),
       requests: undefined,
       isViolated: operations.length === 0 ? false : undefined,
     }));

@@ -22,10 +22,10 @@ import { withPlainNetwork } from '../explicit/record.js';
 import { LOST, type Sent } from '../explicit/steered-case.js';
 import { createMachine } from './context.js';
 import { groupIndexOf } from './histories.js';
-import type { Awaited, Clocks, Machine } from './machine.js';
+import type { Awaited, Machine } from './machine.js';
 import type { Step, Tables } from './space.js';
 import { habitatsIn, type System, worldOf } from './system.js';
-import { type Event, inputOf, type Transition } from './transitions.js';
+import { type Event, inputOf, type Transition, type Transitions } from './transitions.js';
 
 export interface Pace {
   readonly latency: Duration;
@@ -33,12 +33,15 @@ export interface Pace {
   readonly gap: Duration;
   /** Whether all steps keep their order. Otherwise only those of each node do, which needs fewer faults. */
   readonly isTotal: boolean;
+  /** Whether messages overtake a timer without a delay. They must then arrive at the very instant at which it is set. */
+  readonly hasTies: boolean;
 }
 
 /** The second is so quick that a whole path fits before most timers fire. */
 export const PACES: readonly Pace[] = [
-  { latency: MILLISECOND, gap: 10 * MICROSECOND, isTotal: false },
-  { latency: MICROSECOND, gap: MICROSECOND / 10, isTotal: true },
+  { latency: MILLISECOND, gap: 10 * MICROSECOND, isTotal: false, hasTies: false },
+  { latency: MICROSECOND, gap: MICROSECOND / 10, isTotal: true, hasTies: false },
+  { latency: MICROSECOND, gap: MICROSECOND / 10, isTotal: false, hasTies: true },
 ];
 
 export function scenarioOf(
@@ -48,9 +51,15 @@ export function scenarioOf(
   seed: string,
 ): Scenario | undefined {
   const { system, transitions } = tables;
-  const timetable = new Timetable(system, pace, seed, transitions.habitats[0]!.clocks);
-  const starts = transitions.starts.map((transition) => ({ transition, isCopy: false }));
-  return [...starts, ...path].every((step) => timetable.add(step)) ? timetable.scenario() : undefined;
+  const steps = [...transitions.starts.map((transition) => ({ transition, isCopy: false })), ...path];
+  const earliest = new Map<Step, Instant>();
+  for (let tries = 0; tries < steps.length; tries++) {
+    const timetable = new Timetable(system, transitions, pace, seed);
+    if (steps.every((step) => timetable.add(step, earliest.get(step)))) return timetable.scenario();
+    if (timetable.tooEarly === undefined) break;
+    earliest.set(timetable.tooEarly.step, timetable.tooEarly.notBefore);
+  }
+  return undefined;
 }
 
 /** The largest factor of the fault `slow`. */
@@ -59,6 +68,10 @@ const SLOW_MAX = 1_000_000;
 type Posted = { -readonly [K in keyof Sent]: Sent[K] } & { readonly receiver: NodeId };
 
 class Timetable {
+  /** A step that has set a timer without a delay before the message that must overtake it can arrive. */
+  tooEarly: { readonly step: Step; readonly notBefore: Instant } | undefined;
+  /** For each node, its last step. */
+  private readonly lastSteps: Step[] = [];
   private readonly world: World;
   private readonly machines: readonly Machine[];
   /** For each node, the times of its steps. */
@@ -80,20 +93,25 @@ class Timetable {
 
   constructor(
     private readonly system: System,
+    private readonly transitions: Transitions,
     private readonly pace: Pace,
     private readonly seed: string,
-    clocks: Clocks,
   ) {
     this.world = worldOf(system.scenario, system.models, seed);
-    this.machines = habitatsIn(this.world, clocks, false).map(createMachine);
+    this.machines = habitatsIn(this.world, transitions.habitats[0]!.clocks, false).map(createMachine);
     this.times = this.machines.map(() => []);
     this.downAt = this.machines.map(() => []);
     this.syncedAt = this.machines.map(() => 0);
     this.schedules = system.clients.map(() => []);
   }
 
-  /** Returns false if the step cannot come next. */
-  add({ transition, isCopy, isUnheard }: Step): boolean {
+  /**
+   * Returns false if the step cannot come next.
+   *
+   * @param earliest the time before which its message must not arrive
+   */
+  add(step: Step, earliest: Instant = 0): boolean {
+    const { transition, isCopy, isUnheard } = step;
     const { from, event, hasThrown } = transition;
     const machine = this.machines[event.node]!;
     const posted = isCopy ? this.onTheirWay.get(event)?.[0] : this.onTheirWay.get(event)?.shift();
@@ -108,12 +126,19 @@ class Timetable {
     const at = awaited
       ? this.whenAwaited(awaited, event.node)
       : posted
-        ? this.arrival(posted, event.node)
-        : this.whenCaused(transition);
+        ? this.arrival(posted, event.node, earliest)
+        : this.whenCaused(transition, earliest);
     if (at === undefined) return false;
+    if (this.isTied(event.node) && at > this.previous(event.node)) {
+      // With the gap, the message is held, and so follows what is sent at the instant of its release.
+      this.tooEarly = { step: this.lastSteps[event.node]!, notBefore: at + this.pace.gap };
+      return false;
+    }
+    this.lastSteps[event.node] = step;
     this.times[event.node]!.push(at);
     this.last = Math.max(this.last, at);
     if (hasThrown) return true;
+    if (isCopy && event.source === 'client') this.postCopy(event, at - this.pace.latency);
     const { ctx } = machine.habitat.node;
     const { sent, replies } = machine.step(input, () => ctx.random());
     if (isUnheard) this.unheard.push(...replies.map(() => ({ node: event.node, at })));
@@ -131,8 +156,26 @@ class Timetable {
     return true;
   }
 
-  private post(from: NodeId, to: NodeId, message: Message, at: Instant): Posted {
-    const [sender, receiver] = [from, to].map((id) => this.world.nodes[id]!.name) as [string, string];
+  /** Posts a client's request that has arrived, so that its copy can follow. */
+  private postCopy(first: Event, at: Instant): void {
+    const request = first.message as Request;
+    const group = groupIndexOf(request);
+    const client = `${this.system.clients[group]!.name}/${this.sessionsOf(group).indexOf(request.session) + 1}`;
+    // A client may send before a fault that begins at the same instant.
+    const posted = this.post(client, first.node, request, at - 1);
+    posted.until = undefined;
+    this.onTheirWay.set(this.transitions.duplicated(first).copy, [posted]);
+  }
+
+  /** The sessions of a group of clients, in the order of the numbers that their clients get. */
+  private sessionsOf(group: number): number[] {
+    return [...new Set(this.schedules[group]!.map(({ client }) => client))];
+  }
+
+  /** @param from a node, or the name of a client */
+  private post(from: NodeId | string, to: NodeId, message: Message, at: Instant): Posted {
+    const sender = typeof from === 'string' ? from : this.world.nodes[from]!.name;
+    const receiver = this.world.nodes[to]!.name;
     const channel = channelOf(sender, receiver, message);
     this.messages.push({
       from: sender,
@@ -152,10 +195,23 @@ class Timetable {
     return this.pace.isTotal ? this.last : this.times[node]!.at(-1)!;
   }
 
-  private arrival(posted: Posted, node: NodeId): Instant {
-    const { latency, gap } = this.pace;
+  /** Whether the next step of a node must be at the same instant as its last one. */
+  private isTied(node: NodeId): boolean {
+    const { awaited } = this.machines[node]!;
+    return this.pace.hasTies && awaited.some(({ source, delay }) => source === 'timer' && delay === 0);
+  }
+
+  private gapAt(node: NodeId): Duration {
+    return this.isTied(node) ? 0 : this.pace.gap;
+  }
+
+  private arrival(posted: Posted, node: NodeId, earliest: Instant): Instant {
+    const { latency } = this.pace;
     const natural = posted.at + latency;
-    const at = natural > this.previous(node) ? natural : this.previous(node) + gap;
+    const at = Math.max(
+      earliest,
+      natural > this.previous(node) ? natural : this.previous(node) + this.gapAt(node),
+    );
     if (posted.until !== LOST) posted.copyUntil = at - latency;
     else posted.until = at === natural ? undefined : at - latency;
     return at;
@@ -201,14 +257,17 @@ class Timetable {
   }
 
   /** The time of a start, a crash or a client's request. */
-  private whenCaused({ from, event }: Transition): Instant {
+  private whenCaused({ from, event }: Transition, earliest: Instant): Instant {
     if (from === undefined) return 0;
     const { latency, gap } = this.pace;
     const { node, message } = event;
     const { name } = this.world.nodes[node]!;
     if (event.source === 'client') {
       const { f, key = null, value = null } = message as Request;
-      const at = Math.max(this.previous(node) - latency, this.repliedAt) + gap;
+      const at = Math.max(
+        Math.max(this.previous(node) + this.gapAt(node), earliest) - latency,
+        this.repliedAt + gap,
+      );
       const operation = { at, client: (message as Request).session, f, key, value, to: [numberOf(name)] };
       this.schedules[groupIndexOf(message as Request)]!.push(operation);
       return at + latency;
@@ -249,7 +308,7 @@ class Timetable {
     const duration = roundedUp(this.last + 2 * latency, 1);
     for (const node of this.machines.keys()) this.postpone(node, this.previous(node));
     const clients = scenario.clients.map((group, i) => {
-      const sessions = [...new Set(this.schedules[i]!.map(({ client }) => client))];
+      const sessions = this.sessionsOf(i);
       const schedule = this.schedules[i]!.map((each) => ({
         ...each,
         client: sessions.indexOf(each.client) + 1,

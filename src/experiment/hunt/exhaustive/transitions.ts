@@ -6,10 +6,11 @@
 
 import { deepCopy } from '../../../kernel/deep-copy.js';
 import { drawFrom, mix } from '../../../kernel/hash.js';
-import type { Message, NodeId, Reply } from '../../../model/message.js';
+import type { Message, NodeId, Reply, Request } from '../../../model/message.js';
 import { createMachine, RECORDER } from './context.js';
 import { Fingerprints, type Hashed, keyOf } from './fingerprint.js';
 import { type Awaited, CLOCK_READ, type Habitat, type Input, type Machine, type Output } from './machine.js';
+import { BYTES } from './memory.js';
 import { Unsearchable } from './unsearchable.js';
 
 /** Something that can happen to a node. Equal events are one object. */
@@ -18,7 +19,7 @@ export interface Event extends Hashed {
   /** A `timer` has a delay. Without one, it counts as a `message` to the node itself. */
   readonly source: 'start' | 'network' | 'client' | 'crash' | Awaited['source'];
   readonly message: Message | undefined;
-  /** The sender of a message over the network. */
+  /** The sender of a message over the network. For the copy of a client's request, it is {@link linkOf} that request. */
   readonly from: NodeId;
 }
 
@@ -48,6 +49,11 @@ export interface Transition {
   usedBy: unknown;
 }
 
+interface Duplicated {
+  readonly first: Event;
+  readonly copy: Event;
+}
+
 /** The work of a handler's call and of hashing a word, as multiples of that of a step of the search. */
 const WORK = { call: 2, word: 1 / 40 };
 /** One in this many returns to a state is checked, and so are the first of them. */
@@ -57,15 +63,17 @@ export const QUICK: readonly Event['source'][] = ['message', 'job', 'sync'];
 const NOTHING: readonly never[] = [];
 
 export class Transitions {
-  /** The number of transitions in the tables. */
-  size = 0;
   hasDrawn = false;
   readonly prints = new Fingerprints();
   /** For each node, its first start. */
   readonly starts: readonly Transition[];
   private calls = 0;
+  private size = 0;
+  /** The words of the messages and replies in the tables. */
+  private keptWords = 0;
   private returns = 0;
   private readonly events = new Map<number, Event>();
+  private readonly duplicates = new Map<Event, Duplicated>();
   private readonly locals = new Map<number, Local>();
   /** For each node, the machine of its last transition. */
   private readonly live: ({ readonly machine: Machine; readonly at: Local } | undefined)[] = [];
@@ -79,14 +87,37 @@ export class Transitions {
     return WORK.call * this.calls + WORK.word * this.prints.words;
   }
 
+  get bytes(): number {
+    return (
+      BYTES.transition * this.size +
+      BYTES.local * this.locals.size +
+      BYTES.event * this.events.size +
+      BYTES.word * this.keptWords +
+      this.prints.bytes
+    );
+  }
+
   of(local: Local, event: Event): Transition {
     return local.transitions.get(event) ?? this.compute(local, event);
   }
 
   event(node: NodeId, source: Event['source'], message?: Message, from = node): Event {
     const { low, high } = this.prints.of(node, source, message, from);
-    const create = () => ({ low, high, node, source, message: deepCopy(message), from });
-    return this.events.getOrInsertComputed(keyOf({ low, high }), create);
+    return this.events.getOrInsertComputed(keyOf({ low, high }), () => {
+      this.keptWords += this.prints.lastWords;
+      return { low, high, node, source, message: deepCopy(message), from };
+    });
+  }
+
+  /** A client's request as it arrives if the network duplicates it, and its copy, which is then on its way. */
+  duplicated(request: Event): Duplicated {
+    return this.duplicates.getOrInsertComputed(request, () => {
+      const message = { ...request.message!, duplicated: true };
+      return {
+        first: this.event(request.node, 'client', message),
+        copy: this.event(request.node, 'network', message, linkOf(request)),
+      };
+    });
   }
 
   machineOf(node: NodeId): Machine {
@@ -123,6 +154,10 @@ export class Transitions {
     try {
       const { sent, replies } = this.apply(machine, transition);
       const events = sent.map(({ to, message }) => this.event(to, 'network', message, node));
+      if (replies.length > 0) {
+        this.prints.of(replies);
+        this.keptWords += this.prints.lastWords;
+      }
       Object.assign(
         transition,
         { to: this.localOf(machine, transition) },
@@ -203,6 +238,9 @@ export class Transitions {
     return own;
   }
 }
+
+/** Each session has links of its own. Their numbers are negative, unlike those of nodes. */
+export const linkOf = ({ message }: Event): number => -(message as Request).session;
 
 /** A receiver may change a message, so it gets a copy, unless the sender's own object is given. */
 export const inputOf = (from: Local | undefined, event: Event, message?: Message): Input =>

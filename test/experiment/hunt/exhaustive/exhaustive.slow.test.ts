@@ -63,11 +63,25 @@ describe('a flaw is found only if the bounds allow what it needs', () => {
     },
   };
 
+  // A node passes each write on once, so only the copy of that message can do harm.
+  const relayed = {
+    init: () => ({ value: null, ids: [] }),
+    on: {
+      request(state, request, ctx) {
+        if (request.f === 'read' && ctx.self === 0) return ctx.ok(request, state.value);
+        if (request.f === 'read' || state.ids.includes(request.id)) return;
+        state.ids.push(request.id);
+        ctx.send(0, { kind: 'set', request });
+      },
+      set: halves.on.set,
+    },
+  };
+
   test.each([
     ['crashes', register(volatile), ''],
     ['timeouts', expiring, ''],
     ['overtakes', halves, ''],
-    ['duplicates', register(volatile), 'network: { duplicate: 1% }'],
+    ['duplicates', relayed, 'network: { duplicate: 1% }'],
   ])('%s', (bound, model, more) => {
     const operations = bound === 'duplicates' ? 3 : 2;
     const within = (count: number) =>
@@ -86,6 +100,99 @@ describe('a flaw is found only if the bounds allow what it needs', () => {
   });
 });
 
+describe('the request of a client may arrive twice', () => {
+  const single = (stated: string) =>
+    scenarioOf('', `network: { duplicate: 1% }\n${bounds(stated)}`).replace('count: 2', 'count: 1');
+  /** Ignores a write if `isRepeated` says so, given the sequence number of the last write of its session. */
+  const deduplicating = (isRepeated) =>
+    register(
+      (state, request, ctx) => {
+        if (isRepeated(request.sequence, state.last[request.session])) return;
+        state.last[request.session] = request.sequence;
+        volatile(state, request, ctx);
+      },
+      { init: () => ({ value: null, last: {} }) },
+    );
+
+  test('a write that is applied again fails in the simulator', () => {
+    expect(searched(single('operations: 3'), register(volatile)).failure).toBeUndefined();
+    const { failure } = searched(single('operations: 3, duplicates: 1'), register(volatile));
+    expect(failure?.scenario.faults).toMatchObject([
+      { action: { kind: 'hold-next', copy: true, message: 'write', from: { group: 'app' } } },
+    ]);
+  });
+
+  test('a table of sessions makes the copy harmless', () => {
+    const model = deduplicating((sequence, last = 0) => sequence <= last);
+    expect(searched(single('operations: 3, duplicates: 1'), model).result.searches).toMatchObject([
+      { finished: [{ operations: 3, duplicates: 1 }], unfinished: [] },
+    ]);
+  });
+
+  test('on an ordered link, the copy does not follow the next request of its session', () => {
+    const model = deduplicating((sequence, last) => sequence === last);
+    const ordered = { ...model, assumes: () => ({ never: ['message-reordered'] }) };
+    const text = single('operations: 3, duplicates: 1');
+    expect(searched(text, model).failure).toBeDefined();
+    expect(searched(text, ordered).result.searches).toMatchObject([{ finished: [{ operations: 3 }] }]);
+  });
+
+  test('a refusal of one copy does not say that the operation had no effect', () => {
+    const model = register((state, request, ctx) => {
+      if (state.isWarm) return volatile(state, request, ctx);
+      state.isWarm = true;
+      ctx.fail(request, 'not ready');
+    });
+    expect(searched(single('duplicates: 1'), model).result.searches).toMatchObject([
+      { finished: [{ operations: 2, duplicates: 1 }], unfinished: [] },
+    ]);
+  });
+});
+
+describe('a timer without a delay', () => {
+  const swaps = (text: string) => text.replace('read: 50%, write: 50%', 'cas: 100%');
+  /** Compares now and swaps later. The second node passes requests on. */
+  const deferring = (isTaken: (request, state) => boolean) => ({
+    init: () => ({ value: null, waiting: 0 }),
+    on: {
+      request(state, request, ctx) {
+        if (ctx.self !== 0) ctx.send(0, { ...request, isForwarded: true });
+        else if (!isTaken(request, state)) ctx.fail(request, 'busy');
+        else if (state.value !== request.value[0]) ctx.no(request);
+        else {
+          state.waiting++;
+          ctx.after(0, { kind: 'swap', request });
+        }
+      },
+      swap(state, { request }, ctx) {
+        Object.assign(state, { value: request.value[1], waiting: state.waiting - 1 });
+        ctx.ok(request, request.value);
+      },
+    },
+  });
+
+  test.each([
+    ['a request', (request) => !request.isForwarded],
+    ['a message that is sent later', (request, { waiting }) => waiting === Number(request.isForwarded ?? 0)],
+  ])('is overtaken in the simulator by %s', (_, isTaken) => {
+    const { failure } = searched(
+      swaps(scenarioOf('never: [crash]', bounds('overtakes: 1'))),
+      deferring(isTaken),
+    );
+    expect(failure?.outcome.failures).toMatchObject([{ signature: 'linearizable(app)' }]);
+  });
+
+  test('that only a later request can overtake leaves no claim of coverage', () => {
+    const model = register((_state, request, ctx) => {
+      ctx.ok(request, request.value);
+      ctx.after(0, { kind: 'done', request });
+    });
+    expect(searched(scenarioOf('never: [crash]'), model)).toEqual({
+      result: { searches: [], obstacle: expect.stringContaining('no run could repeat them') },
+    });
+  });
+});
+
 test('a correct model holds, and the result lists what was finished and what was not', () => {
   const { result, failure } = searched(scenarioOf(), register(durable));
   expect(failure).toBeUndefined();
@@ -93,6 +200,30 @@ test('a correct model holds, and the result lists what was finished and what was
   expect(finished).toContainEqual(expect.objectContaining({ operations: 3, timeouts: null }));
   expect(unfinished).not.toEqual([]);
   expect(searched(scenarioOf(), register(durable)).result).toEqual(result);
+});
+
+describe('a search ends unfinished when its memory is full', () => {
+  const remembering = (extra: (ids: number[]) => unknown) =>
+    register(
+      (state, request, ctx) => {
+        volatile(state, request, ctx);
+        state.ids = [...(state.ids ?? []), request.id];
+        ctx.send(1, { kind: 'note', extra: extra(state.ids) });
+      },
+      { on: { note: () => undefined } },
+    );
+  const reached = (model) => {
+    const options = { work: Infinity, bytesMax: 3_000_000 };
+    const [search] = searched(scenarioOf('', bounds('operations: 20')), model, options).result.searches;
+    return search!.unfinished[0]!;
+  };
+
+  test.each([
+    ['lists', (ids) => [ids, Array(30_000).fill(0)]],
+    ['texts', (ids) => String(ids).padEnd(100_000)],
+  ])('large %s in messages fill it sooner', (_, extra) => {
+    expect(reached(remembering(extra)).operations).toBeLessThan(reached(remembering(String)).operations);
+  });
 });
 
 test('a group that never crashes is not crashed', () => {
