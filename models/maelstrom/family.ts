@@ -1,6 +1,6 @@
 /** The family `maelstrom`: what programs that speak the protocol of Maelstrom, Jepsen's workbench, need around them. */
 import { defineFamily } from '../../src/plugin.js';
-import { services } from './services/index.js';
+import { services } from './plugin/services.js';
 
 export const maelstrom = defineFamily({
   name: 'maelstrom',

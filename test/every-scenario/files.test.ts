@@ -74,7 +74,10 @@ const REMEDIES: Readonly<Record<string, Settings>> = { releases: { 'nodes.api.li
 /** One run does not decide the bounds of these scenarios. */
 const RUNS: Readonly<Record<string, number>> = { queueing: 8 };
 
-test.each(builtinFamilies)('a scenario of the family $name passes', ({ name, models: own }) => {
+/** Only programs can use Maelstrom's services, and the slow tests run those. */
+const OF_MODELS = builtinFamilies.filter(({ name }) => name !== 'maelstrom');
+
+test.each(OF_MODELS)('a scenario of the family $name passes', ({ name, models: own }) => {
   const file =
     SHORT[name] ?? files.find((each) => each.startsWith(`${name}/`) && !/EXPECTED: fail/.test(textOf(each)))!;
   expect(scenarioOf(file, {}).nodes.some(({ model }) => own.some((each) => each.name === model))).toBe(true);

@@ -169,9 +169,11 @@ function modelFilesIn(file: string, text: string) {
  * later by the parser.
  */
 const pathsUnder = (keys: string, text: string): readonly string[] =>
-  [...text.matchAll(new RegExp(String.raw`\b(?:${keys})["']?:\s*["']?(\.{1,2}(?:/[^\s"',}]*)?)(?![^\s"',}])`, 'g'))].map(
-    (match) => match[1]!,
-  );
+  [
+    ...text.matchAll(
+      new RegExp(String.raw`\b(?:${keys})["']?:\s*["']?(\.{1,2}(?:/[^\s"',}]*)?)(?![^\s"',}])`, 'g'),
+    ),
+  ].map((match) => match[1]!);
 
 /** A module that only a comment names must not be loaded. The lexer accepts invalid YAML, and adds marks of its own. */
 const withoutComments = (text: string): string =>

@@ -43,18 +43,6 @@ export const NODE = settings({
     optional: true,
     doc: 'The program that the nodes run in place of a model: a TypeScript or JavaScript file such as ./src/server.ts, a WASI module such as ./node.wasm, or a folder of Go source.',
   }),
-  protocol: estimable({
-    kind: 'choice',
-    options: ['maelstrom'],
-    optional: true,
-    doc: 'With `maelstrom`, the program exchanges lines of JSON on its standard input and output, by the protocol of Maelstrom. WASI modules and Go programs always do. Otherwise a JavaScript program uses HTTP or TCP.',
-  }),
-  topology: estimable({
-    kind: 'choice',
-    options: TOPOLOGY_NAMES,
-    optional: true,
-    doc: 'The neighbours that a program with `protocol: maelstrom` is told in a `topology` message, after each `init`.',
-  }),
   env: estimable(
     ruled('The environment variables of a program.', {
       type: 'object',
@@ -136,4 +124,16 @@ export const NODE = settings({
     doc: 'The prices from which the cost of the group is computed.',
   }),
   never: estimable(NEVER),
+  protocol: estimable({
+    kind: 'choice',
+    options: ['maelstrom'],
+    optional: true,
+    doc: 'With `maelstrom`, the program exchanges lines of JSON on its standard input and output, by the protocol of Maelstrom. WASI modules and Go programs always do. Otherwise a JavaScript program uses HTTP or TCP.',
+  }),
+  topology: estimable({
+    kind: 'choice',
+    options: TOPOLOGY_NAMES,
+    optional: true,
+    doc: 'The neighbours that a program with `protocol: maelstrom` is told in a `topology` message, after each `init`.',
+  }),
 });

@@ -171,7 +171,8 @@ export class Programs implements ProgramHooks, Platform {
     const { name } = node.group;
     const usage = this.usage.get(name) ?? put(this.usage, name, { timers: new Set(), sendsTo: new Set() });
     const machine = new NodeMachine(this, node, env, usage, isOnStdio);
-    if (node.incarnation > 0 && !isOnStdio) machine.log({ text: 'restarts with empty memory', level: 'lifecycle' });
+    if (node.incarnation > 0 && !isOnStdio)
+      machine.log({ text: 'restarts with empty memory', level: 'lifecycle' });
     if (machine.isLogging)
       for (const loss of this.files.get(node.id)?.losses() ?? [])
         machine.log({ text: `has lost ${loss}`, level: 'lifecycle' });

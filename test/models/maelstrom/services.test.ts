@@ -1,6 +1,6 @@
 /** The rules are those of doc/services.md of jepsen-io/maelstrom. */
 import { expect, test } from 'vitest';
-import { services } from '../../../models/maelstrom/services/index.js';
+import { services } from '../../../models/maelstrom/plugin/services.js';
 import { createStreams } from '../../../src/kernel/random.js';
 
 /** Returns a function that sends a body from a node, and returns the body of the response. */

@@ -14,10 +14,14 @@ import { type Files, filesOf } from './files.js';
 import { type BlockingCall, type Call, createThread, type Thread } from './thread.js';
 import { type Memory, type Module, wasm } from './webassembly.js';
 
-const [SUCCESS, EAGAIN] = [0, 6];
-const [STDIN, STDERR] = [0, 2];
-const [CLOCK, FD_READ] = [0, 1];
-const [SEEK_CURRENT, SEEK_END] = [1, 2];
+const SUCCESS = 0;
+const EAGAIN = 6;
+const STDIN = 0;
+const STDERR = 2;
+const CLOCK = 0;
+const FD_READ = 1;
+const SEEK_CURRENT = 1;
+const SEEK_END = 2;
 const ABSOLUTE = 1;
 const NONBLOCK = 4;
 /** A program that makes this many calls without waiting is taken to be in an endless loop. */

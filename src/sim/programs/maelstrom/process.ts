@@ -132,7 +132,10 @@ export class MaelstromProcess implements Streams {
     if (second !== this.received.second) Object.assign(this.received, { second, count: 0 });
     if (++this.received.count <= RATE_MAX) return;
     const hint = 'check that nodes do not respond to responses, or repeat a request without a pause';
-    this.machine.giveUp(`receives over ${RATE_MAX} messages a second at one node, such as ${kind}; ${hint}`, 'hung');
+    this.machine.giveUp(
+      `receives over ${RATE_MAX} messages a second at one node, such as ${kind}; ${hint}`,
+      'hung',
+    );
   }
 
   private input(line: Line): void {

@@ -1,5 +1,6 @@
 /** Go programs as nodes. These tests need `go` on the PATH. */
 import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
@@ -45,7 +46,7 @@ test('nodes start at different times', () => {
 
 test('a program sees its variables and listed files, and nothing of the real machine', () => {
   expect(stepped(doing('environment')).printed).toEqual(['n-1 true quiet', 'true <nil>']);
-  expect(existsSync('/tmp/foretell-calls.log')).toBe(false);
+  expect(existsSync(join(tmpdir(), 'foretell-calls.log'))).toBe(false);
 });
 
 test('files behave as on Linux, with simulated times', () => {

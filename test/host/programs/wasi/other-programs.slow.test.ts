@@ -13,7 +13,13 @@ const GOPATH = '/usr/share/gocode';
 const { folder, load } = programFolder();
 
 test.runIf(existsSync('/usr/include/wasm32-wasi'))('a C program blocks while it reads and sleeps', () => {
-  execFileSync('clang', ['--target=wasm32-wasi', '--sysroot=/usr', '-o', join(folder, 'echo.wasm'), join(CODE, 'echo.c')]);
+  execFileSync('clang', [
+    '--target=wasm32-wasi',
+    '--sysroot=/usr',
+    '-o',
+    join(folder, 'echo.wasm'),
+    join(CODE, 'echo.c'),
+  ]);
   const { operations } = logged(
     load(`{ duration: 1s, nodes: { n: { code: ./echo.wasm } }, network: { latency: 1ms },
       clients: { app: { target: n, workload: echo, arrivals: constant(10/s) } }, expect: [echo(app)] }`),
@@ -23,25 +29,29 @@ test.runIf(existsSync('/usr/include/wasm32-wasi'))('a C program blocks while it 
   expect(completedAt - invokedAt).toBe(5e6);
 });
 
-describe.runIf(existsSync(`${GOPATH}/src/go.etcd.io/etcd/raft`))('a store on the Raft library of etcd', () => {
-  const built = once(() =>
-    execFileSync('go', ['build', '-o', join(folder, 'store.wasm')], {
-      cwd: join(CODE, 'raft-store'),
-      env: { ...process.env, GO111MODULE: 'off', GOPATH, GOOS: 'wasip1', GOARCH: 'wasm' },
-    }),
-  );
-  function hunt(flaw: string, runs: number) {
-    built();
-    const loaded = load(`{ duration: 3s, nodes: { n: { code: ./store.wasm, count: 3, env: { FLAW: ${flaw} } } },
+describe.runIf(existsSync(`${GOPATH}/src/go.etcd.io/etcd/raft`))(
+  'a store on the Raft library of etcd',
+  () => {
+    const built = once(() =>
+      execFileSync('go', ['build', '-o', join(folder, 'store.wasm')], {
+        cwd: join(CODE, 'raft-store'),
+        env: { ...process.env, GO111MODULE: 'off', GOPATH, GOOS: 'wasip1', GOARCH: 'wasm' },
+      }),
+    );
+    function hunt(flaw: string, runs: number) {
+      built();
+      const loaded =
+        load(`{ duration: 3s, nodes: { n: { code: ./store.wasm, count: 3, env: { FLAW: ${flaw} } } },
       clients: { app: { target: n, workload: lin-kv, arrivals: poisson(30/s), timeout: 1s } }, expect: [linearizable(app)] }`);
-    assertHolds(loaded, { runs, seed: 1, out: join(folder, 'out') });
-  }
+      assertHolds(loaded, { runs, seed: 1, out: join(folder, 'out') });
+    }
 
-  test('the correct store passes', { timeout: 600_000 }, () => {
-    expect(() => hunt('none', effort(30, 300))).not.toThrow();
-  });
+    test('the correct store passes', { timeout: 600_000 }, () => {
+      expect(() => hunt('none', effort(30, 300))).not.toThrow();
+    });
 
-  test.each(['local-reads', 'no-sync'])('the flaw %s is found', { timeout: 600_000 }, (flaw) => {
-    expect(() => hunt(flaw, 300)).toThrow(/FAIL/);
-  });
-});
+    test.each(['local-reads', 'no-sync'])('the flaw %s is found', { timeout: 600_000 }, (flaw) => {
+      expect(() => hunt(flaw, 300)).toThrow(/FAIL/);
+    });
+  },
+);

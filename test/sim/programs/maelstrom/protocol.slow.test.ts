@@ -77,7 +77,10 @@ test.each([
   ['console.log(\'{"src":"n0"}\')', 'printed a line that has no dest'],
   ["send('n9', {})", 'sent a message to "n9", which is no node, client or service'],
   ["send('seq-kv', {})", 'add the group seq-kv: { model: maelstrom/seq-kv }'],
-  ["for (const _ of [1, 2]) send(self === 'n0' ? 'n1' : 'n0', { type: 'echo' })", 'over 20000 messages a second at one node, such as echo'],
+  [
+    "for (const _ of [1, 2]) send(self === 'n0' ? 'n1' : 'n0', { type: 'echo' })",
+    'over 20000 messages a second at one node, such as echo',
+  ],
   ['process.exit(0)', 'exited with code 0'],
 ])('%s ends the run with its reason', (code, reason) => {
   expect(run(code).failure).toContain(reason);

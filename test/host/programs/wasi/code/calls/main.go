@@ -52,7 +52,7 @@ var actions = map[string]func(){
 	"environment": func() {
 		report(os.Getenv("HOSTNAME"), os.Getenv("HOME") == "", string(must(os.ReadFile("settings.txt"))))
 		_, err := os.ReadFile("/etc/passwd")
-		report(os.IsNotExist(err), os.WriteFile("/tmp/foretell-calls.log", nil, 0o644))
+		report(os.IsNotExist(err), os.WriteFile(os.TempDir()+"/foretell-calls.log", nil, 0o644))
 	},
 	"files": func() {
 		os.MkdirAll("/data/d/e", 0o755)

@@ -1,8 +1,8 @@
 /** Maelstrom's services, which programs address by the names of their groups. */
 import type { AnyModel } from '../../../src/model/index.js';
 import type { Body, Envelope } from '../../../src/plugin-private.js';
+import { defineService } from './define-service.js';
 import { effectOf, type KeyValueRequest, textOf } from './key-value.js';
-import { defineService } from './service.js';
 
 const KEY_VALUE = ['read', 'write', 'cas'] as const;
 
