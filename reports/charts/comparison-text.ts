@@ -51,13 +51,13 @@ const rowOf = ({ rows }: ComparisonResult, metric: MetricResult | undefined): Co
 const LARGE_DIFFERENCE = 0.3;
 
 /** Warns of bounded metrics that differ much, but not significantly. The headline says nothing about them. */
-export const undecidedDifferenceTexts = (result: ComparisonResult): string[] =>
+export const undecidedDifferenceTexts = (result: ComparisonResult, where = 'between A and B'): string[] =>
   [...new Set(result.a.expectations.flatMap(({ metric }) => rowOf(result, metric) ?? []))].flatMap((row) => {
     const { a, b, verdict } = row;
     const isLarge =
       a !== null && b !== null && Math.abs(b - a) > LARGE_DIFFERENCE * Math.max(Math.abs(a), Math.abs(b));
     return isLarge && verdict === 'no difference shown' && !hasLowerBound(row)
-      ? `the ${comparedName(row)} differs much between A and B, but ${counted(result.seeds.length, 'run')} cannot rule out chance`
+      ? `the ${comparedName(row)} differs much ${where}, but ${counted(result.seeds.length, 'run')} cannot rule out chance`
       : [];
   });
 
@@ -290,13 +290,29 @@ function lowerBoundFinding(result: ComparisonResult, row: ComparedRow, what: str
 }
 
 /** The duration belongs in the file, because `--set` changes only design B. */
-function tooShortFinding(result: ComparisonResult, row: ComparedRow, what: string): string {
+function longerRunsAdvice(result: ComparisonResult): string {
   const needs = Math.max(
     ...[result.a, result.b].map(({ steadiness, period }) =>
       period?.isChosen && steadiness?.kind === 'too short' ? steadiness.needs_s : 0,
     ),
   );
-  const advice = `${needs > 0 ? `Set duration to ${needs}s` : 'Leave out duration'} in ${result.a.file === result.b.file ? 'the file' : 'both files'}`;
+  return `${needs > 0 ? `Set duration to ${needs}s` : 'Leave out duration'} in ${result.a.file === result.b.file ? 'the file' : 'both files'}`;
+}
+
+/** Says which values come from runs that are too short for a steady state, and how to get longer ones. */
+export function roughValuesText(
+  result: ComparisonResult,
+  sides = { a: 'of A', b: 'of B' },
+): { text: string; advice: string } | undefined {
+  const rows = result.rows.filter((row) => row.a_isRough || row.b_isRough);
+  if (rows.length === 0) return undefined;
+  const letters = (['a', 'b'] as const).filter((side) => rows.some((row) => row[`${side}_isRough`]));
+  const text = `The runs ${letters.map((side) => sides[side]).join(' and ')} are too short for a steady state, in which the ${listed(rows.map(comparedName), NAMED_MAX)} may be higher`;
+  return { text, advice: longerRunsAdvice(result) };
+}
+
+function tooShortFinding(result: ComparisonResult, row: ComparedRow, what: string): string {
+  const advice = longerRunsAdvice(result);
   const known = (['a', 'b'] as const).find((side) => row[`${side}_missing`] !== 'too short');
   if (known === undefined) return `The runs are too short to compare the ${what}. ${advice}`;
   const [letter, other] = known === 'a' ? 'AB' : 'BA';

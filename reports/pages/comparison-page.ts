@@ -13,6 +13,7 @@ import {
   mainRow,
   observedDifferences,
   oneSidedTexts,
+  roughValuesText,
   sideOf,
   sideText,
   signed,
@@ -110,6 +111,7 @@ export function comparisonOverview(result: ComparisonResult): StudyOverview {
         : 'not significant';
   };
   const headline = comparisonHeadline(result);
+  const rough = roughValuesText(result);
   const listed = [...(main && main !== headline.row ? [main] : []), ...others].slice(0, METRICS_MAX);
   const body = listed.map((row) => [
     comparedName(row),
@@ -130,6 +132,7 @@ export function comparisonOverview(result: ComparisonResult): StudyOverview {
     answer: sentence(headline.text),
     warnings: [
       ...(result.interrupted ? [sentence(reasonText(result.interrupted))] : []),
+      ...(rough ? [hinted(rough.text, rough.advice)] : []),
       ...undecidedDifferenceTexts(result).map((text) =>
         hinted(text, `Use --runs ${4 * result.seeds.length}`),
       ),
@@ -166,7 +169,11 @@ function familyWarnings({ a, b }: ComparisonResult): string[] {
 }
 
 /** Whether a metric belongs in a short table: a client metric, the total cost, a utilisation, or a share such as a hit ratio. */
-function isKey(row: ComparedRow, rows: readonly ComparedRow[], main: ComparedRow | undefined): boolean {
+export function isKey(
+  row: ComparedRow,
+  rows: readonly ComparedRow[],
+  main: ComparedRow | undefined,
+): boolean {
   const { metric, of, operation, quantile } = row;
   if (of === WHOLE_SYSTEM) return true;
   const isOfClients = rows.some((each) => each.of === of && each.metric === 'availability');
@@ -180,7 +187,7 @@ function isKey(row: ComparedRow, rows: readonly ComparedRow[], main: ComparedRow
 }
 
 /** For a utilisation, returns the row of the busiest resource of the same group. Other rows are returned unchanged. */
-function busiestLike(row: ComparedRow, rows: readonly ComparedRow[]): ComparedRow {
+export function busiestLike(row: ComparedRow, rows: readonly ComparedRow[]): ComparedRow {
   if (row.metric !== 'utilisation') return row;
   const groupOf = ({ of }: ComparedRow) => of.split(' ')[0];
   const higher = ({ a, b }: ComparedRow) => Math.max(a ?? 0, b ?? 0);

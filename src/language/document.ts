@@ -44,6 +44,8 @@ export type Node =
       readonly indent?: number;
     };
 
+export type Scalar = Extract<Node, { kind: 'scalar' }>;
+
 export interface Entry {
   readonly key: string;
   readonly keyOffset: number;
@@ -73,12 +75,34 @@ export const mapValues = (node: Node, change: (value: Node, key: string) => Node
     ? { ...node, entries: node.entries.map((entry) => ({ ...entry, value: change(entry.value, entry.key) })) }
     : node;
 
+/** Returns a copy of the node with all offsets increased by `by`. */
+export function moved(node: Node, by: number): Node {
+  const offset = node.offset + by;
+  switch (node.kind) {
+    case 'scalar':
+      return { ...node, offset };
+    case 'list':
+      return { ...node, offset, items: node.items.map((item) => moved(item, by)) };
+    case 'map':
+      return {
+        ...node,
+        offset,
+        entries: node.entries.map(({ key, keyOffset, value }) => ({
+          key,
+          keyOffset: keyOffset + by,
+          value: moved(value, by),
+        })),
+      };
+  }
+}
+
 export interface FoundProblem extends QuantityProblem {
   readonly offset: number;
 }
 
 type DocumentResult =
-  | { readonly ok: true; readonly root: Node }
+  /** `nodes` counts the values, with aliases expanded. */
+  | { readonly ok: true; readonly root: Node; readonly nodes: number }
   | { readonly ok: false; readonly problems: readonly FoundProblem[] };
 
 /** Parses one YAML document. Returns all problems and never throws. */
@@ -157,13 +181,21 @@ const HINTS: ReadonlyMap<string, string> = new Map([
   ['MULTIPLE_DOCS', 'put each scenario in a separate file'],
 ]);
 
+/** The tags are those of other tools, such as Compose. */
+const HINTS_BY_MESSAGE = [
+  ['Flow ', 'a bracket is not closed, or closed twice'],
+  ['Unresolved tag: !include', 'list the file under the top-level key include'],
+  ['Unresolved tag: !reset', 'write null to remove an inherited key'],
+  ['Unresolved tag: !override', 'remove the tag, and set each inherited key that must go to null'],
+] as const;
+
 function syntaxProblems(document: Document.Parsed, { restore }: Guarded): readonly FoundProblem[] {
   const found: readonly YAMLError[] = [...document.errors, ...document.warnings];
   return found.map(({ pos, message, code }) => ({
     offset: pos[0],
     expected: 'valid YAML',
     received: restore(message),
-    hint: message.startsWith('Flow ') ? 'a bracket is not closed, or closed twice' : HINTS.get(code),
+    hint: HINTS_BY_MESSAGE.find(([start]) => message.startsWith(start))?.[1] ?? HINTS.get(code),
   }));
 }
 
@@ -200,7 +232,7 @@ function convert(contents: ParsedNode, text: string, guarded: Guarded): Document
       offset: at,
       expected: `an anchor &${anchor} earlier in the file`,
       received: `*${anchor}`,
-      hint: undefined,
+      hint: /^(include|extends):/m.test(text) ? 'an anchor is known only in its own file' : undefined,
     });
     return { kind: 'scalar', value: null, text: '', offset: at, exact: false };
   }
@@ -241,7 +273,7 @@ function convert(contents: ParsedNode, text: string, guarded: Guarded): Document
   }
 
   const root = walk(contents, 0, 0);
-  return problems.length === 0 ? { ok: true, root } : { ok: false, problems };
+  return problems.length === 0 ? { ok: true, root, nodes: visited } : { ok: false, problems };
 }
 
 /** Replaces YAML's merge key by the entries of its mappings. Own keys take precedence, and then those of earlier mappings. */

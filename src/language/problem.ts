@@ -10,6 +10,8 @@ export interface Problem {
   readonly line: number;
   /** The column, counted from 1 in UTF-16 code units, as editors count it. */
   readonly column: number;
+  /** The text of the line. Set if the scenario has several files. */
+  readonly lineText?: string;
   /** Path such as `clients.app.operations.read` or `faults[0].at`, or empty for the whole file. */
   readonly path: string;
   readonly expected: string;
@@ -42,9 +44,11 @@ export function readEach<T, U>(items: readonly T[], read: (item: T) => Read<U>):
 export const andThen = <T, U>(read: Read<T>, then: (value: T) => Read<U>): Read<U> =>
   read.ok ? then(read.value) : read;
 
-/** Compares by position, then text. */
+/** Compares by position, then text. Problems in settings come last. */
 export function byPosition(a: Problem, b: Problem): number {
   return (
+    Number(a.setting !== undefined) - Number(b.setting !== undefined) ||
+    ascending(a.file, b.file) ||
     a.line - b.line ||
     a.column - b.column ||
     ascending(a.path, b.path) ||

@@ -5,7 +5,7 @@
  * parentheses of calls are therefore replaced by placeholders. They are restored in all values afterwards. Each
  * placeholder is one character long, so the positions in error messages stay exact.
  *
- * The comma of a quantity such as `1,200/s` is replaced too.
+ * The comma of a quantity such as `1,200/s` is replaced too, and so are the braces of a variable such as `${rate}`.
  *
  * Other YAML tools need such values quoted; `print.ts` does that.
  */
@@ -13,7 +13,7 @@ import { LOOSE_QUANTITY } from './loose-quantity.js';
 
 const MEANINGFUL = [',', ':', '[', ']', '{', '}'];
 const STAND_INS = ['\uE000', '\uE001', '\uE002', '\uE003', '\uE004', '\uE005'];
-const QUANTITIES = new RegExp(LOOSE_QUANTITY, 'g');
+const WORDS = new RegExp(String.raw`\$\{[\w-]+\}|${LOOSE_QUANTITY}`, 'g');
 
 export interface Guarded {
   readonly text: string;
@@ -31,16 +31,14 @@ export function guardExpressions(text: string): Guarded {
     guarded += text.slice(done, from) + replaceAll(text.slice(from, to), MEANINGFUL, STAND_INS);
     done = to;
   }
-  guarded = (guarded + text.slice(done)).replace(QUANTITIES, (each) =>
-    replaceAll(each, MEANINGFUL, STAND_INS),
-  );
+  guarded = (guarded + text.slice(done)).replace(WORDS, (each) => replaceAll(each, MEANINGFUL, STAND_INS));
   if (guarded === text) return plain;
   return { text: guarded, restore: (part) => replaceAll(part, STAND_INS, MEANINGFUL) };
 }
 
 /** Maximum length of a call that spans several lines. */
 const LONGEST_WRAPPED = 300;
-const PLAIN_ARGUMENTS = /^[\w\s.,%/=()µ+-]*$/;
+const PLAIN_ARGUMENTS = /^(?:[\w\s.,%/=()µ+-]|\$\{[\w-]+\})*$/;
 
 /**
  * Returns the ranges of the outermost `(…)` that follow a word. Calls inside quotes are included, because YAML ignores

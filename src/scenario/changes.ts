@@ -1,6 +1,7 @@
 /** Which paths of a scenario file the user and the experiments change. */
 import { type Entry, entriesIn, type Node } from '../language/document.js';
 import type { Override } from './settings.js';
+import { usesIn, variableAt } from './sharing/variables.js';
 
 /** The paths that something changes after the file was written. */
 export interface Changes {
@@ -30,15 +31,21 @@ export function changesIn(
 ): Changes {
   const below = (entries: readonly Entry[], name: string) =>
     entries.flatMap(({ key, value }) => (key === name ? entriesIn(value) : []));
-  const keysOf = (entries: readonly Entry[]) => entries.map(({ key }) => declaredPath(key));
+  // To change a variable is to change the values that use it.
+  const pathsOf = (path: string) => {
+    const variable = variableAt(path);
+    const uses = variable === undefined ? [] : (usesIn(roots.at(-1)!).get(variable) ?? []);
+    return [path, ...uses].map(declaredPath);
+  };
+  const keysOf = (entries: readonly Entry[]) => entries.flatMap(({ key }) => pathsOf(key));
   const top = roots.flatMap((root) => entriesIn(root));
   const sweep = below(top, 'sweep');
   const alternativesIn = (entries: typeof sweep) =>
     entries.flatMap(({ value }) => entriesIn(value)).flatMap(({ value }) => entriesIn(value));
-  const stated = settings.flatMap(({ path, isStated }) => (isStated ? declaredPath(path) : []));
+  const stated = settings.flatMap(({ path, isStated }) => (isStated ? pathsOf(path) : []));
   const set = settings.flatMap(({ path, isStated }) => (isStated ? [] : path));
   const chosen = alternativesIn(sweep.filter(({ key }) => set.includes(key)));
-  const searched = [...[...set, ...edited].map(declaredPath), ...keysOf(chosen)];
+  const searched = [...[...set, ...edited].flatMap(pathsOf), ...keysOf(chosen)];
   const hunted = keysOf(below(below(top, 'hunt'), 'vary'));
   const varied = [...stated, ...searched, ...hunted, ...keysOf([...sweep, ...alternativesIn(sweep)])];
   return { varied, stated, searched, hunted };

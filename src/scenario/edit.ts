@@ -1,15 +1,16 @@
 /** Changes the text of a scenario file. Text that is not valid YAML stays as it is. */
-import { isCollection, parseDocument, stringify } from 'yaml';
+import { isCollection, parseDocument } from 'yaml';
 import { type Node, readDocument } from '../language/document.js';
+import { printDocument } from '../language/print-document.js';
 import { applySettings, inheritedList, nodeIn, type Override } from './settings.js';
+import { withoutKeys } from './sharing/keys.js';
 
 /** Applies the settings to the text, and drops comments and `sweep`. Without settings, returns the text unchanged. */
 export function rewritten(text: string, settings: readonly Override[]): string {
   const read = readDocument(text);
   if (!read.ok || settings.length === 0) return text;
   const { root } = applySettings(read.root, settings, text.length);
-  const { sweep: _, ...rest } = dataOf(root) as Record<string, unknown>;
-  return stringify(rest, { lineWidth: 0 });
+  return printDocument(withoutKeys(root, (key) => key === 'sweep'));
 }
 
 export function dataOf(node: Node): unknown {

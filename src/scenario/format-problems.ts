@@ -20,7 +20,9 @@ const INDENT = 12;
 export function formatProblems(problems: readonly Problem[], text = ''): string {
   const lines = text.split('\n', LINES_KEPT);
   const count = problems.length === 1 ? '1 problem' : `${problems.length} problems`;
-  const blocks = problems.map((problem) => formatProblem(problem, lines[problem.line - 1]));
+  const blocks = problems.map((problem) =>
+    formatProblem(problem, problem.lineText ?? lines[problem.line - 1]),
+  );
   return `${[...blocks, count].join('\n\n')}\n`;
 }
 

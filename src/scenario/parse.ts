@@ -5,10 +5,10 @@
  * through `readFile` and models through `models`.
  */
 
-import { childOf, type Node, readDocument } from '../language/document.js';
+import { childOf, type Node } from '../language/document.js';
 import type { ReadFile } from '../language/outside.js';
 import { NOTHING_OUTSIDE } from '../language/outside.js';
-import { byPosition, type Problem } from '../language/problem.js';
+import type { Problem } from '../language/problem.js';
 import { readSettings } from '../language/read-settings.js';
 import { createParseContext, itemsOf, join, type PathProblem, plain, received } from '../language/section.js';
 import { didYouMean, someOf } from '../language/suggest.js';
@@ -31,6 +31,7 @@ import { withRoles } from './node-group.js';
 import { declaredModel, declaredPath, withDeclaredNames } from './other-names.js';
 import { readRegions } from './places/regions.js';
 import { expandStacks, withHintsAboutCopies } from './places/stacks.js';
+import { located } from './positions.js';
 import { readClients } from './read/clients.js';
 import { reportUnconnected } from './read/connections.js';
 import { checkDeclaredOperations, readDeclaredOperations } from './read/declared-operations.js';
@@ -52,14 +53,16 @@ import { reportUnsent, usedOperations } from './read/unsent.js';
 import { asRecorded, DIGEST_LINE, needsFormerNetwork } from './recorded.js';
 import type { Family, Hunting, Scenario } from './scenario.js';
 import {
+  afterSettings,
   applySettings,
   groupPathHints,
   type Override,
-  type Placed,
   put,
   settingText,
   textIn,
 } from './settings.js';
+import { type Composed, compose, endOf } from './sharing/compose.js';
+import { withVariables } from './sharing/variables.js';
 import { dailyIn, onOneClock, varies } from './time-of-day.js';
 import { DURATION_MAX } from './timing.js';
 
@@ -68,7 +71,7 @@ export interface ParseOptions {
   readonly file: string;
   /** Models by the name in `model:`, including `./file.js`. */
   readonly models: ReadonlyMap<string, AnyModel>;
-  /** Returns the text of a data file, by its path relative to the scenario file. By default, there are no such files. */
+  /** Returns the text of a data file or an included file, by its path relative to the scenario file. By default, there are no such files. */
   readonly readFile?: ReadFile | undefined;
   /** The built-in families, and those that the scenario lists under `plugins`. */
   readonly families: readonly Family[];
@@ -103,14 +106,18 @@ export type ParseResult =
     }
   | { readonly ok: false; readonly problems: readonly Problem[] };
 
-/** Maximum number of problems returned. */
-const MOST_PROBLEMS = 100;
-
 /** The costly part of parsing, which does not depend on settings. A sweep runs it once for all points. */
-export function prepare(text: string, { readFile, families }: Pick<ParseOptions, 'readFile' | 'families'>) {
-  const outside = { readFile: readFile ?? NOTHING_OUTSIDE.readFile, keywords: keywordsOf(families) };
-  const questions = new Map<string, ParseResult>();
-  return { document: readDocument(text), outside, questions };
+export function prepare(
+  text: string,
+  {
+    file,
+    readFile = NOTHING_OUTSIDE.readFile,
+    families,
+  }: Pick<ParseOptions, 'file' | 'readFile' | 'families'>,
+  document: Composed = compose(text, { file, readFile }),
+) {
+  const outside = { readFile, keywords: keywordsOf(families) };
+  return { document, outside, questions: new Map<string, ParseResult>() };
 }
 
 /** Parses a scenario. Problems in the file are sorted by position, and problems in settings follow them. */
@@ -119,17 +126,22 @@ export function parseScenario(
   options: ParseOptions,
   { document, outside } = prepare(text, options),
 ): ParseResult {
-  const { file, settings = [] } = options;
-  if (!document.ok) {
-    const problems = document.problems.map((problem) => ({ ...problem, path: '' }));
-    return { ok: false, problems: located(text, [], file, problems) };
-  }
+  const { settings = [] } = options;
+  const { parts } = document;
+  if (!document.ok) return { ok: false, problems: located(parts, [], document.problems) };
   const isShrunk = options.isShrunk ?? DIGEST_LINE.test(text);
   const written = isShrunk
     ? asRecorded(document.root, text)
     : withImpliedFault(document.root, settings, faultsWith(outside.keywords.fault), options);
-  const { root, problems, placed, replaced } = applySettings(written, settings, text.length);
-  if (problems.length > 0) return { ok: false, problems: located(text, placed, file, problems) };
+  const {
+    root: changed,
+    problems: ofSettings,
+    placed,
+    replaced,
+  } = applySettings(written, settings, endOf(parts));
+  const { root, problems } =
+    ofSettings.length > 0 ? { root: changed, problems: ofSettings } : withVariables(changed);
+  if (problems.length > 0) return { ok: false, problems: located(parts, placed, problems) };
   const current = withDeclaredNames(root, options);
   const found = [...current.problems];
   const ignored: Ignored[] = replaced.map(({ setting, by }) => ({
@@ -138,7 +150,7 @@ export function parseScenario(
   }));
   const context = {
     ...createParseContext(outside, found),
-    ...changesIn([document.root, root], settings, options.varied ?? [], (path) =>
+    ...changesIn([document.root, changed], settings, options.varied ?? [], (path) =>
       declaredPathIn(root, path, options),
     ),
     ignored,
@@ -152,17 +164,17 @@ export function parseScenario(
     reportIneffective(context, expanded, scenario);
   const isValid = scenario !== undefined && found.length === 0;
   // The sweep is checked only in a valid file, because otherwise every value would have the same problems.
-  const sweep = isValid && settings.length === 0 ? sweepOf(context, root, options) : [];
+  const sweep = isValid && settings.length === 0 ? sweepOf(context, changed, root, options) : [];
   if (isValid && settings.length === 0)
     readUnknown(context, root, settings, (all) => problemsWith(context, root, all, options));
-  const hunt = isValid ? huntOf(context, root, current.root, scenario, options) : undefined;
+  const hunt = isValid ? huntOf(context, changed, current.root, scenario, options) : undefined;
   if (!isValid || hunt === undefined || found.length > 0) {
-    const problemsOf = (changed: Node) => readChanged(context, changed, options).problems;
+    const problemsOf = (other: Node) => readChanged(context, other, options).problems;
     const corrected = withCorrections({ root: current.root, families: options.families, problemsOf }, found);
-    return { ok: false, problems: located(text, placed, file, withHintsAboutCopies(root, corrected)) };
+    return { ok: false, problems: located(parts, placed, withHintsAboutCopies(root, corrected)) };
   }
   const ordinary = withOrdinaryDefaults(scenario, expanded, options.models);
-  const missing = located(text, placed, file, ordinary.missing);
+  const missing = located(parts, placed, ordinary.missing);
   return { ok: true, scenario: ordinary.scenario, sweep, hunt, ignored, missing };
 }
 
@@ -192,11 +204,16 @@ const declaredPathIn = (root: Node, path: string, options: ParseOptions): string
     options.models.get(declaredModel(textIn(root, `nodes.${group}.model`) ?? '', options)),
   );
 
-/** Reads `sweep`; each value is checked by parsing the file with it. */
-function sweepOf(context: ScenarioContext, root: Node, options: ParseOptions): readonly SweptPath[] {
+/** Reads `sweep`; each value is checked by parsing the file with it. `root` still has its variables, and `filled` their values. */
+function sweepOf(
+  context: ScenarioContext,
+  root: Node,
+  filled: Node,
+  options: ParseOptions,
+): readonly SweptPath[] {
   const check: Check = (path, value, offset) =>
     readWith(context, root, { path, value, offset }, options).problems;
-  return readSweep(context, childOf(root, 'sweep'), check);
+  return readSweep(context, childOf(filled, 'sweep'), check);
 }
 
 /**
@@ -216,7 +233,10 @@ function huntOf(
     if (read.scenario !== undefined) variants.push(read.scenario);
     return read.problems;
   };
-  const textAt = (path: string) => textIn(root, path) ?? textIn(current, declaredPathIn(root, path, options));
+  const textAt = (path: string) => {
+    const filled = afterSettings(root, []);
+    return textIn(filled, path) ?? textIn(current, declaredPathIn(filled, path, options));
+  };
   const around = { scenario, variants, models, textAt, check: settings.length === 0 ? check : undefined };
   return readHunt(context, childOf(current, 'hunt'), around);
 }
@@ -255,7 +275,9 @@ function problemsWith(
   return [...problems, ...readChanged(context, changed, options).problems];
 }
 
-function readChanged(context: ScenarioContext, root: Node, options: ParseOptions) {
+function readChanged(context: ScenarioContext, changed: Node, options: ParseOptions) {
+  const { root, problems: ofVariables } = withVariables(changed);
+  if (ofVariables.length > 0) return { scenario: undefined, problems: ofVariables };
   const current = withDeclaredNames(root, options);
   const problems = [...current.problems];
   const own = { ...context, ...createParseContext(context, problems), ignored: [] };
@@ -416,62 +438,6 @@ function readReport(
 function nameFrom(file: string): string {
   const base = file.split(/[\\/]/).at(-1) ?? file;
   return base.replace(/\.ya?ml$/i, '');
-}
-
-/** Converts the offset of each problem to a position in the file or in a setting, and sorts the problems. */
-function located(
-  text: string,
-  placed: readonly Placed[],
-  file: string,
-  found: readonly PathProblem[],
-): readonly Problem[] {
-  const positionAt = positionsIn(text, placed, file);
-  const set = placed.map((each) => each.text).join(' ');
-  const problems = found.map(({ offset, path, expected, received: got, hint }): Problem => {
-    const position = positionAt(offset);
-    const withSettings =
-      set === '' || position.setting !== undefined ? undefined : `the file was read with ${set}`;
-    return { ...position, path, expected, received: got, hint: hint ?? withSettings };
-  });
-  // The copies of a stack come from the same text, so report each of their errors only once.
-  const seen = new Set<string>();
-  const isNew = (key: string) => !seen.has(key) && seen.add(key);
-  return problems
-    .filter(({ path, ...rest }) => isNew(JSON.stringify([rest, /^(nodes|clients)\./.test(path) || path])))
-    .sort(byPosition)
-    .slice(0, MOST_PROBLEMS);
-}
-
-/** Converts offsets to positions in the file or in a setting. */
-function positionsIn(text: string, placed: readonly Placed[], file: string) {
-  const starts = lineStarts(text);
-  const last = lineAt(starts, text.length);
-  return (offset: number): Pick<Problem, 'file' | 'setting' | 'line' | 'column'> => {
-    const index = placed.findLastIndex((setting) => setting.offset <= offset);
-    const setting = placed[index];
-    if (setting !== undefined)
-      return { file, setting: setting.text, line: last + 1 + index, column: offset - setting.offset + 1 };
-    const line = lineAt(starts, Math.min(Math.max(0, offset), text.length));
-    return { file, line, column: offset - (starts[line - 1] ?? 0) + 1 };
-  };
-}
-
-function lineStarts(text: string): readonly number[] {
-  const starts = [0];
-  for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) starts.push(at + 1);
-  return starts;
-}
-
-/** Returns the 1-based line number of an offset. */
-function lineAt(starts: readonly number[], offset: number): number {
-  let low = 0;
-  let high = starts.length;
-  while (high - low > 1) {
-    const middle = Math.floor((low + high) / 2);
-    if ((starts[middle] ?? 0) <= offset) low = middle;
-    else high = middle;
-  }
-  return low + 1;
 }
 
 interface Timing {

@@ -25,13 +25,18 @@ import type { Schema } from '../language/setting.js';
 import { datasetsOf } from './family.js';
 import { fileJsonSchema } from './json-schema.js';
 import type { Family } from './scenario.js';
+import { forEditors } from './sharing/editor-schema.js';
 
-/** Returns the schema of a scenario file. Its `$defs` also contain the schemas of the commands' JSON output. */
+/**
+ * Returns the schema of a scenario file. Its `$defs` also contain the schemas of the commands' JSON output. With
+ * `isResolved`, it describes only whole scenarios without variables, as the reference does.
+ */
 export function scenarioJsonSchema(
   families: readonly Family[],
-  options: { readonly charts?: readonly string[] } = {},
+  options: { readonly charts?: readonly string[]; readonly isResolved?: boolean } = {},
 ): Schema {
-  const file = fileJsonSchema(families, options);
+  const resolved = fileJsonSchema(families, options);
+  const file = options.isResolved ? resolved : forEditors(resolved);
   return {
     ...file,
     $defs: {

@@ -8,6 +8,7 @@
 import type { Json } from '../kernel/json.js';
 import type { Schema } from '../language/setting.js';
 import { quantityPattern } from './setting-schema.js';
+import { widened } from './sharing/editor-schema.js';
 
 interface Part {
   readonly name: string;
@@ -20,7 +21,7 @@ const SHARED_LENGTH_MIN = 120;
 /** The types of values that unrelated keys have in common. */
 const QUANTITIES = (['duration', 'ratio', 'size'] as const).map((kind) => ({
   name: `quantity.${kind}`,
-  schema: { type: ['string', 'number'], pattern: quantityPattern(kind) },
+  schema: widened({ type: ['string', 'number'], pattern: quantityPattern(kind) }),
 }));
 
 /** Returns the JSON text of an equivalent schema. The existing definitions keep their names. */
@@ -112,7 +113,7 @@ function mapChildren(schema: Schema, replace: (child: Schema, label: string) => 
 
 /** Names an alternative by its type, or among mappings by its discriminant or first key, because its position may change. */
 function labelOf({ properties = {}, type = 'form' }: Schema, alternatives: readonly Schema[]): string {
-  if (alternatives.filter((each) => 'properties' in each).length < 2) return String(type);
+  if (alternatives.filter((each) => 'properties' in each).length < 2) return String([type].flat()[0]);
   const keys = properties as Readonly<Record<string, Schema>>;
   return String(keys.kind?.const ?? Object.keys(keys)[0] ?? type);
 }

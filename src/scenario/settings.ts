@@ -10,11 +10,22 @@
  * if its value is the whole group, so that a misspelt name is an error. The value `null` removes a group.
  */
 
-import { type Entry, entriesIn, type FoundProblem, type Node, readDocument } from '../language/document.js';
+import {
+  childOf,
+  type Entry,
+  entriesIn,
+  type FoundProblem,
+  moved,
+  type Node,
+  readDocument,
+} from '../language/document.js';
 import { isNull, join, quoted, received } from '../language/section.js';
 import { didYouMean, oneOf } from '../language/suggest.js';
 import { chosenAlternative } from './alternatives.js';
+import { TOP } from './keys/top.js';
 import { type Copies, copiesIn } from './places/stacks.js';
+import { withoutExtensions } from './sharing/keys.js';
+import { usesIn, VARS, variableAt, variablesIn, withVariables } from './sharing/variables.js';
 
 export interface Override {
   /** A path such as `nodes.server.params.servers`. List indices start at 0: `faults.0.for` or `faults[0].for`. */
@@ -69,6 +80,10 @@ export function applySettings(root: Node, settings: readonly Override[], length:
     const value = setting.literal ? literal(setting.value, valueOffset) : readValue(setting, valueOffset);
     const result = Array.isArray(value) ? value : put(changed, setting.path, value, keyOffset);
     if (Array.isArray(result)) problems.push(...result);
+    else if (isUnused(variableAt(setting.path), root, settings))
+      problems.push(
+        ...wrong(setting.path, keyOffset, 'a variable that the scenario uses', quoted(setting.path)),
+      );
     else {
       if (setting.isStated) {
         for (const earlier of stated)
@@ -81,6 +96,11 @@ export function applySettings(root: Node, settings: readonly Override[], length:
   }
   return { root: changed, problems, placed, replaced };
 }
+
+const isUnused = (variable: string | undefined, root: Node, settings: readonly Override[]): boolean =>
+  variable !== undefined &&
+  !usesIn(root).has(variable) &&
+  !settings.some(({ value }) => variablesIn(value).includes(variable));
 
 /** Whether `later`, which turns `before` into `after`, discards the single value that `earlier` has set. */
 const replaces = (later: Override, earlier: Override, before: Node, after: Node): boolean =>
@@ -105,31 +125,23 @@ const literal = (text: string, offset: number): Node => ({
   exact: true,
 });
 
-/** Returns a copy of the node with all offsets increased by `by`. */
-export function moved(node: Node, by: number): Node {
-  const offset = node.offset + by;
-  switch (node.kind) {
-    case 'scalar':
-      return { ...node, offset };
-    case 'list':
-      return { ...node, offset, items: node.items.map((item) => moved(item, by)) };
-    case 'map':
-      return {
-        ...node,
-        offset,
-        entries: node.entries.map(({ key, keyOffset, value }) => ({
-          key,
-          keyOffset: keyOffset + by,
-          value: moved(value, by),
-        })),
-      };
-  }
-}
-
 /** The value at a path of a file as text; `undefined` if it is missing or not a scalar. */
 export function textAt(text: string, path: string): string | undefined {
+  const root = rootOf(text);
+  return root && textIn(afterSettings(root, []), path);
+}
+
+function rootOf(text: string): Node | undefined {
   const document = readDocument(text);
-  return document.ok ? textIn(document.root, path) : undefined;
+  return document.ok ? withoutExtensions(document.root) : undefined;
+}
+
+/** The document with these settings and the values of its variables, which it still lists. Problems are ignored. */
+export function afterSettings(root: Node, settings: readonly Override[]): Node {
+  const set = applySettings(root, settings, 0).root;
+  const filled = withVariables(set).root;
+  if (filled === set || filled.kind !== 'map') return set;
+  return { ...filled, entries: [...entriesIn(set).filter(({ key }) => key === VARS), ...filled.entries] };
 }
 
 /** A copy of a stack has the values of its original, unless it overrides them. */
@@ -178,19 +190,21 @@ export const groupPathHints = (root: Node): Record<string, string> =>
 
 /** Every scalar value of a file after these settings, in the order of the file. */
 export function valuesIn(text: string, settings: readonly Override[]): readonly Override[] {
-  const below = (node: Node, keys: readonly (string | number)[]): readonly Override[] => {
-    if (node.kind === 'scalar') return [{ path: keys.join('.'), value: node.text }];
-    if (node.kind === 'list') return node.items.flatMap((item, i) => below(item, [...keys, i]));
-    return node.entries.flatMap(({ key, value }) => below(value, [...keys, key]));
-  };
-  const document = readDocument(text);
-  return document.ok ? below(applySettings(document.root, settings, text.length).root, []) : [];
+  const root = rootOf(text);
+  return root ? valuesBelow(afterSettings(root, settings)) : [];
+}
+
+/** Every scalar value of a node, with its path. */
+export function valuesBelow(node: Node, keys: readonly (string | number)[] = []): readonly Override[] {
+  if (node.kind === 'scalar') return [{ path: keys.join('.'), value: node.text }];
+  if (node.kind === 'list') return node.items.flatMap((item, i) => valuesBelow(item, [...keys, i]));
+  return node.entries.flatMap(({ key, value }) => valuesBelow(value, [...keys, key]));
 }
 
 /** The copies of the file's stacks after these settings. */
 export function copiesAfter(text: string, settings: readonly Override[]): Copies {
-  const document = readDocument(text);
-  return document.ok ? copiesIn(applySettings(document.root, settings, text.length).root) : new Map();
+  const root = rootOf(text);
+  return root ? copiesIn(afterSettings(root, settings)) : new Map();
 }
 
 /** Adds the values that the copies of stacks inherit. */
@@ -235,9 +249,25 @@ function putValue(root: Node, path: string, value: Node, offset: number): Node |
   const empty = steps.find(({ key }) => key === '');
   if (steps.length === 0 || empty !== undefined)
     return wrong(path, empty?.offset ?? offset, 'a path such as nodes.db.count', quoted(path));
+  const refused = sharingProblems(root, steps, path);
+  if (refused !== undefined) return refused;
   const inherited = inheritedList(root, path);
   const prepared = inherited ? putValue(root, inherited.path, inherited.list, offset) : withCopy(root, steps);
   return Array.isArray(prepared) ? prepared : putAt(prepared, steps, '', value);
+}
+
+/** A setting can change a variable that the file declares, but not which files are read. */
+function sharingProblems(root: Node, [first, second]: readonly Step[], path: string) {
+  const { key, offset } = first!;
+  const names = entriesIn(childOf(root, VARS)).map((entry) => entry.key);
+  if (key === 'include' || key === 'extends')
+    return wrong(path, offset, 'a setting of the scenario', quoted(key), `write ${key} in a file`);
+  if (second === undefined && names.includes(key) && !Object.hasOwn(TOP, key))
+    return wrong(path, offset, 'the full path of a variable', quoted(key), `did you mean ${VARS}.${key}?`);
+  if (key !== VARS || names.includes(second?.key ?? '')) return undefined;
+  const known = names.map((name) => `${VARS}.${name}`);
+  const expected = known.length === 0 ? `a variable that ${VARS} declares` : `a variable: ${oneOf(known)}`;
+  return wrong(path, offset, expected, quoted(path), didYouMean(path, known));
 }
 
 /** If the path names a copy of a stack, adds an empty entry for it, so that the setting overrides only that copy. */

@@ -67,7 +67,12 @@ export interface ScenarioFile {
   values(settings: readonly Override[]): readonly Override[];
   /** The copies of the stacks, after these settings. */
   copies(settings: readonly Override[]): Copies;
-  /** Texts of everything that was loaded: the file, its data files, and the user's modules with their imports, by path. */
+  /** The scenario as the text of a single file, after these settings and with the values of its variables. */
+  resolved(settings: readonly Override[]): string;
+  /**
+   * Texts of everything that was loaded, by path: the file, its data files, and the user's modules with their imports.
+   * The first text contains what the file includes and extends.
+   */
   sources(): readonly (readonly [path: string, text: string])[];
 }
 

@@ -35,7 +35,7 @@ const forbids =
 
 /** The build, and the modules that write only to their own temporary folders and caches. */
 const PRIVATE_WRITERS =
-  /^src\/host\/(postgres\/|programs\/|fleet\/(modules|worker)|files\/code-cache|cli\/cache\/future)/;
+  /^src\/host\/(postgres\/|programs\/|fleet\/(modules|worker)|files\/(code-cache|git-snapshot)|cli\/cache\/future)/;
 
 const CONVENTIONS: readonly Convention[] = [
   {

@@ -4,7 +4,9 @@ import { scenarioJsonSchema } from '../../dist/src/scenario/published-schema.js'
 import { quantityPattern } from '../../dist/src/scenario/setting-schema.js';
 import { anchorOf, code, plain, table } from './markdown.mjs';
 
-export const schema = scenarioJsonSchema(builtinFamilies, { charts: chartNames(builtinFamilies) });
+const charts = chartNames(builtinFamilies);
+export const schema = scenarioJsonSchema(builtinFamilies, { charts, isResolved: true });
+export const editorSchema = scenarioJsonSchema(builtinFamilies, { charts });
 
 /** Maps each definition in the schema to its page, its heading, and the text of links to it. */
 export const PARTS = {

@@ -73,11 +73,19 @@ const KEYWORDS: Readonly<Record<string, Keyword>> = {
     Object.entries(rule).flatMap(([key, inner]) =>
       isMap(value) && Object.hasOwn(value, key) ? validate(root, value[key], inner, `${at}.${key}`) : [],
     ),
+  patternProperties: ({ root, at }, rule: Record<string, Schema>, value) =>
+    Object.entries(isMap(value) ? value : {}).flatMap(([key, inner]) =>
+      Object.entries(rule).flatMap(([pattern, one]) =>
+        new RegExp(pattern).test(key) ? validate(root, inner, one, `${at}.${key}`) : [],
+      ),
+    ),
   propertyNames: ({ root, at }, rule: Schema, value) =>
     isMap(value) ? Object.keys(value).flatMap((key) => validate(root, key, rule, `${at}.${key}`)) : [],
   additionalProperties: ({ root, schema, at }, rule: Schema | false, value) => {
     const known = Object.keys((schema.properties ?? {}) as Schema);
-    const rest = isMap(value) ? Object.entries(value).filter(([key]) => !known.includes(key)) : [];
+    const patterns = Object.keys((schema.patternProperties ?? {}) as Schema).map((each) => new RegExp(each));
+    const isKnown = (key: string) => known.includes(key) || patterns.some((each) => each.test(key));
+    const rest = isMap(value) ? Object.entries(value).filter(([key]) => !isKnown(key)) : [];
     return rest.flatMap(([key, inner]) =>
       rule === false ? [`${at}: unknown ${key}`] : validate(root, inner, rule, `${at}.${key}`),
     );

@@ -166,6 +166,10 @@ const side = record('One of the two designs.', {
 
 const { missing, at_least_ms, succeeded, isLowerBound } = circumstances;
 
+const isRough = mark(
+  'Present if the runs of this design are too short for a steady state, in which the value may be higher.',
+);
+
 export const comparedRow = record('One measurement of both designs. Its keys are the columns of rows.csv.', {
   ...statistic,
   unit: text('The unit, such as ms, 1/s, ratio or count.'),
@@ -183,10 +187,12 @@ export const comparedRow = record('One measurement of both designs. Its keys are
   a_at_least_ms: at_least_ms,
   a_succeeded: succeeded,
   a_isLowerBound: isLowerBound,
+  a_isRough: isRough,
   b_missing: missing,
   b_at_least_ms: at_least_ms,
   b_succeeded: succeeded,
   b_isLowerBound: isLowerBound,
+  b_isRough: isRough,
   isKeyClass: row.shape.isKeyClass,
   pairs: list(
     'The values of both designs for each seed. Empty unless the metric is shown in a chart.',

@@ -164,7 +164,9 @@ function comparedRows(
   perRun: ScenarioPair<PerRun>,
   seeds: readonly string[],
 ): readonly ComparedRow[] {
-  const [first = [], second = []] = rowsWithMetered(results);
+  const [first = [], second = []] = rowsWithMetered(results).map((rows, i) =>
+    withRoughValues(rows, results[i]!),
+  );
   const bounded = results.flatMap(({ expectations }) => expectations.flatMap(({ metric }) => metric ?? []));
   const isKept = (row: Row) => isDrawn(row) || bounded.some((metric) => isRowOf(metric, row));
   const others = new Map(second.map((row) => [keyOf(row), row]));
@@ -175,7 +177,7 @@ function comparedRows(
   ];
   const compare = (a: Row | undefined, b: Row | undefined) => comparedRow(a, b, perRun, seeds, isKept);
   return pairs.map(([a, b]): ComparedRow => {
-    const compared = compare(a, b);
+    const compared = ofRoughValues(compare(a, b), a, b);
     if (compared.difference !== null && (a?.isLowerBound || b?.isLowerBound)) return ofLowerBounds(compared);
     if (a?.at_least_ms === undefined && b?.at_least_ms === undefined) return compared;
     if ((a?.value ?? a?.at_least_ms) === undefined || (b?.value ?? b?.at_least_ms) === undefined)
@@ -188,6 +190,28 @@ function comparedRows(
     const both = a!.value === null && b!.value === null;
     return { ...compared, verdict: both && verdict !== 'too few' ? 'no difference shown' : verdict };
   });
+}
+
+type SideRow = Row & { readonly isRough?: true };
+
+/** A bound is decided on its metric even if the runs are too short for a steady state, so its row shows that value. */
+function withRoughValues(rows: readonly Row[], { expectations }: Result): readonly SideRow[] {
+  const metrics = expectations.flatMap(({ metric }) =>
+    metric?.value == null || metric.period ? [] : metric,
+  );
+  return rows.map((row) => {
+    const metric = row.missing === 'too short' ? metrics.find((each) => isRowOf(each, row)) : undefined;
+    if (metric === undefined) return row;
+    const { missing: _, ...rest } = row;
+    return { ...rest, value: metric.value, ciLow: metric.ciLow, ciHigh: metric.ciHigh, isRough: true };
+  });
+}
+
+/** Short runs underestimate. A rough value is the lower one only if its interval, which includes that bias, is lower. */
+function ofRoughValues(row: ComparedRow, a: SideRow | undefined, b: SideRow | undefined): ComparedRow {
+  const [lower, higher] = row.verdict === 'lower' ? [b, a] : row.verdict === 'higher' ? [a, b] : [];
+  const isOpen = lower?.isRough && (lower.ciHigh ?? Infinity) >= higher!.value!;
+  return isOpen ? { ...row, verdict: 'no difference shown' } : row;
 }
 
 /** A lower bound can show that its design has the higher value, but not by how much, and never that it has the lower one. */
@@ -208,13 +232,14 @@ function byRuns(
 }
 
 /** Returns a row's optional fields, such as `missing`, with the prefix of its side. */
-function optionalFields(row: Row | undefined, side: 'a' | 'b'): Partial<ComparedRow> {
-  const { missing, at_least_ms, succeeded, isLowerBound } = row ?? {};
+function optionalFields(row: SideRow | undefined, side: 'a' | 'b'): Partial<ComparedRow> {
+  const { missing, at_least_ms, succeeded, isLowerBound, isRough } = row ?? {};
   return {
     ...(missing !== undefined && { [`${side}_missing`]: missing }),
     ...(at_least_ms !== undefined && { [`${side}_at_least_ms`]: at_least_ms }),
     ...(succeeded !== undefined && { [`${side}_succeeded`]: succeeded }),
     ...(isLowerBound && { [`${side}_isLowerBound`]: isLowerBound }),
+    ...(isRough && { [`${side}_isRough`]: isRough }),
   };
 }
 

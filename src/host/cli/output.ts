@@ -49,14 +49,14 @@ export interface Output {
 
 /** @param isFirst whether no other result precedes this one on stdout */
 export function createOutput(
-  { json = false, verbose = false }: Pick<OutputOptions, 'json' | 'verbose'>,
+  { json = false, verbose = false, isSilent = false }: Pick<OutputOptions, 'json' | 'verbose' | 'isSilent'>,
   isFirst = true,
 ): Output {
   const transcript = createTranscript();
   const save = createSaver();
   let separator = isFirst ? '' : '\n';
   const printAt = <R extends Result>(stage: Stage, result: R, text: Text<R>) => {
-    if (json && stage !== 'complete') return;
+    if (isSilent || (json && stage !== 'complete')) return;
     // An MCP server keeps only the latest version, so it receives the whole text each time.
     const added = { verbose, stage, ...(!isConfined() && { transcript }) };
     print(result, (each, terminal) => separator + text(each, { ...terminal, ...added }), json);

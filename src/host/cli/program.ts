@@ -60,7 +60,7 @@ export const program = new Command('foretell')
 
 runs(program.command('run'), 'the file’s runs, or until the bounds are decided')
   .description('run scenario files, print verdicts and metrics, and write a report')
-  .argument('<file...>', 'scenario files')
+  .argument('<file...>', 'scenario files, or folders with them')
   .option(
     '--set <path=value>',
     'override a value, such as nodes.db.count=5, or select a named variant from the file’s sweep, such as size=small; repeatable',
@@ -79,10 +79,18 @@ runs(program.command('run'), 'the file’s runs, or until the bounds are decided
 program
   .command('validate')
   .description('check scenario files for errors without running them')
-  .argument('<file...>', 'scenario files')
+  .argument('<file...>', 'scenario files, or folders with them')
   .option('--set <path=value>', 'override a value, as foretell run does; repeatable', several('--set'))
   .option('--json', 'print the problems and warnings as one JSON object per file')
   .action(lazily(async () => (await import('./commands/validate.js')).validate));
+
+program
+  .command('resolve')
+  .description('print a scenario as one file, with its included files and the values of its variables')
+  .argument('<file>', 'scenario file')
+  .option('--set <path=value>', 'override a value, as foretell run does; repeatable', several('--set'))
+  .action(lazily(async () => (await import('./commands/resolve.js')).resolve));
+
 program
   .command('open')
   .description('edit and run a scenario in the browser, as one HTML file that works offline')
@@ -117,9 +125,23 @@ runs(program.command('sweep'), 'the file’s runs, or until the bounds are decid
 
 runs(program.command('compare'), 'the file’s runs, or as many as a pass needs, and at least 3')
   .description('run two designs with the same seeds, and show how they differ')
-  .argument('<a>', 'scenario file')
-  .argument('[b]', 'scenario file of the second design (default: the first file, changed by --set)')
-  .option('--set <path=value>', 'override a value in the second design; repeatable', several('--set'))
+  .argument(
+    '<file...>',
+    'two scenario files, or one that --set changes; with --against, any files and folders',
+  )
+  .addOption(
+    new Option(
+      '--against <ref>',
+      'compare each changed scenario with its version in git where this branch left the ref, such as main, and print a Markdown comment',
+    )
+      .argParser(someText('--against'))
+      .conflicts('sensitivity'),
+  )
+  .option(
+    '--set <path=value>',
+    'override a value in the second design, or with --against in both; repeatable',
+    several('--set'),
+  )
   .addOption(untilCi())
   .addOption(sensitivity())
   .action(lazily(async () => (await import('./commands/compare.js')).compare));

@@ -31,6 +31,7 @@ export interface ResultFolders extends Disposable {
 const OPTIONS_WITHOUT_EFFECT = new Set([
   'engine',
   'force',
+  'isSilent',
   'jobs',
   'json',
   'junit',

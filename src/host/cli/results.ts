@@ -53,6 +53,8 @@ export const scenarioNameOf = (file: string): string => basename(file).replace(/
 export interface OutputOptions {
   readonly json?: boolean;
   readonly verbose?: boolean;
+  /** Whether the result is only written, because the command prints something else. */
+  readonly isSilent?: boolean;
   readonly out: string;
   readonly report: boolean;
   readonly png?: boolean;

@@ -1,22 +1,38 @@
 /** Loads a scenario file together with the models it names: built-in ones, and files such as `./model.js`. */
 
 import { existsSync, statSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { dirname, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { CST, Lexer } from 'yaml';
 import { chartNames } from '../../../reports/charts/index.js';
 import { invariant } from '../../kernel/invariant.js';
 import { UsageError } from '../../kernel/thrown.js';
-import { LARGEST_FILE, readDocument } from '../../language/document.js';
+import { childOf, LARGEST_FILE, type Node } from '../../language/document.js';
 import { excerptOf } from '../../language/keys/trace.js';
+import { printDocument } from '../../language/print-document.js';
 import type { Problem } from '../../language/problem.js';
 import { withHuntDefaults } from '../../scenario/defaults/apply.js';
 import { formatProblems } from '../../scenario/format-problems.js';
 import { parseScenario, parseVariant, prepare } from '../../scenario/parse.js';
+import { located } from '../../scenario/positions.js';
 import { listingOf } from '../../scenario/read/files.js';
 import type { Family } from '../../scenario/scenario.js';
-import { copiesAfter, type Override, textAt, valuesIn } from '../../scenario/settings.js';
-import type { LoadedScenario, ModelFiles, ModuleFile, ScenarioFile } from '../../scenario/source.js';
+import {
+  afterSettings,
+  copiesAfter,
+  type Override,
+  textAt,
+  valuesBelow,
+  valuesIn,
+} from '../../scenario/settings.js';
+import { type Composed, compose } from '../../scenario/sharing/compose.js';
+import { resolvedText } from '../../scenario/sharing/resolved.js';
+import {
+  type LoadedScenario,
+  type ModelFiles,
+  type ModuleFile,
+  NO_MODEL_FILES,
+  type ScenarioFile,
+} from '../../scenario/source.js';
 import { checkReadable } from './confinement.js';
 import type { Decompressors } from './decompress.js';
 import { problemOfFamily } from './family-problems.js';
@@ -56,7 +72,31 @@ export const openForTest = (file: string, text = readScenarioText(file)): Scenar
 
 export const readScenarioText = (file: string): string => readText(file, LARGEST_FILE);
 
+/** Combines a file with those that it includes and extends. */
+export function composeFile(file: string, text: string): Composed {
+  const folder = dirname(file);
+  return compose(text, {
+    file,
+    readFile: (path) => (isFile(resolve(folder, path)) ? readScenarioText(resolve(folder, path)) : undefined),
+    canonical: (path) => relative(folder, resolve(folder, path)).replaceAll('\\', '/'),
+  });
+}
+
+/** The text of one file with the same meaning. Threads, links and the page cannot read the other files. */
+function wholeText(document: Composed): string {
+  const { file, text } = document.parts[0]!;
+  if (document.parts.length === 1) return text;
+  if (!document.ok) throw new ScenarioError(located(document.parts, [], document.problems), text);
+  const whole = printDocument(document.root);
+  if (whole.length <= LARGEST_FILE) return whole;
+  throw new UsageError(
+    `${file}: with its other files, the scenario exceeds 1 MiB; move large data to a data file`,
+  );
+}
+
 function open(file: string, text: string, read: typeof parseScenario): ScenarioFile {
+  const document = composeFile(file, text);
+  const whole = wholeText(document);
   const data = new Map<string, string | undefined>();
   const own = new Map<string, string>();
   const known = new Map<string, Pick<LoadedModels, 'models' | 'families'>>();
@@ -66,7 +106,7 @@ function open(file: string, text: string, read: typeof parseScenario): ScenarioF
     if (!data.has(path)) data.set(path, readData(dirname(file), path, decompressors));
     return data.get(path);
   };
-  const modelFilesOf = modelFilesIn(file, text);
+  const modelFilesOf = modelFilesIn(file, document);
   const knownModels = (modelFiles: ModelFiles) => {
     const models = known.get(JSON.stringify(modelFiles));
     invariant(models !== undefined, 'models are loaded before a scenario that names them');
@@ -80,7 +120,7 @@ function open(file: string, text: string, read: typeof parseScenario): ScenarioF
     const options = { file, models, families, readFile, charts: chartNames(families), settings };
     if (!prepared.has(families)) {
       checkPlugins(families, modelFiles.plugins);
-      prepared.set(families, prepare(text, options));
+      prepared.set(families, prepare(text, options, document));
     }
     const parsed = read(text, options, prepared.get(families));
     if (!parsed.ok) throw new ScenarioError(parsed.problems, text);
@@ -91,7 +131,7 @@ function open(file: string, text: string, read: typeof parseScenario): ScenarioF
   return {
     file,
     async load(settings = []) {
-      if ([text, ...settings.map(({ value }) => value)].some((each) => /\btrace\s*\(/.test(each)))
+      if ([whole, ...settings.map(({ value }) => value)].some((each) => /\btrace\s*\(/.test(each)))
         decompressors ??= await (await import('./decompress.js')).loadDecompressors();
       const modelFiles = modelFilesOf(settings);
       const key = JSON.stringify(modelFiles);
@@ -113,11 +153,12 @@ function open(file: string, text: string, read: typeof parseScenario): ScenarioF
     },
     loadWith: (models, settings, families) => parse({ models, families }, modelFilesOf(settings), settings),
     modelFiles: modelFilesOf,
-    valueAt: (path) => textAt(text, path),
-    values: (settings) => valuesIn(text, settings),
-    copies: (settings) => copiesAfter(text, settings),
+    valueAt: (path) => textAt(whole, path),
+    values: (settings) => valuesIn(whole, settings),
+    copies: (settings) => copiesAfter(whole, settings),
+    resolved: (settings) => (document.ok ? resolvedText(document.root, settings) : text),
     sources: () => [
-      [file, text],
+      [file, whole],
       ...[...data].map(([path, content]) => [path, content ?? ''] as const),
       ...own,
     ],
@@ -152,36 +193,33 @@ function exists(path: string): boolean {
 }
 
 /** Returns a function that lists the modules that a scenario names when settings are applied to it. */
-function modelFilesIn(file: string, text: string) {
-  const written = pluginsOf(file, text);
-  const uncommented = withoutComments(text);
+function modelFilesIn(file: string, document: Composed) {
+  if (!document.ok) return () => NO_MODEL_FILES;
+  const pathsIn = (root: Node) => valuesBelow(root).filter(({ value }) => /^\.\.?\//.test(value));
+  const written = afterSettings(document.root, []);
+  const ofFile = pathsIn(written);
   return (settings: readonly Override[]): ModelFiles => {
-    const texts = [uncommented, ...settings.map(({ path, value }) => `${path.split('.').at(-1)}: ${value}`)];
-    const replaced = settings.findLast(({ path }) => path === 'plugins');
-    const plugins = replaced === undefined ? written : pluginsOf(file, `plugins: ${replaced.value}`);
-    const named = (keys: string) => modulesIn(pathsUnder(keys, texts.join('\n')), dirname(file));
-    return { own: named('model|object'), plugins, programs: named('code|driver') };
+    const root = settings.length === 0 ? written : afterSettings(document.root, settings);
+    const all = [...ofFile, ...pathsIn(root)];
+    // A key may be the end of a swept path, and then has a list of values. The parser reports invalid paths.
+    const named = (keys: string) => {
+      const under = new RegExp(String.raw`\.(${keys})(\.\d+)?$`);
+      return modulesIn(
+        all.flatMap(({ path, value }) => (under.test(path) ? value : [])),
+        dirname(file),
+      );
+    };
+    return { own: named('model|object'), plugins: pluginsOf(file, root), programs: named('code|driver') };
   };
 }
 
-/**
- * Finds the paths under some keys, as in `model: ./mine.js`. `keys` is a regular expression. Invalid paths are reported
- * later by the parser.
- */
-const pathsUnder = (keys: string, text: string): readonly string[] =>
-  [...text.matchAll(new RegExp(String.raw`\b(?:${keys})["']?:\s*["']?(\.{1,2}/[^\s"',}]+)`, 'g'))].map(
-    (match) => match[1]!,
-  );
-
-/** A module that only a comment names must not be loaded. The lexer accepts invalid YAML, and adds marks of its own. */
-const withoutComments = (text: string): string =>
-  [...new Lexer().lex(text)]
-    .filter((token) => !token.startsWith('#') && ![CST.DOCUMENT, CST.FLOW_END, CST.SCALAR].includes(token))
-    .join('');
-
 /** Finds the plugin files that a scenario lists. Throws {@link UsageError} if one of them does not exist. */
-function pluginsOf(file: string, text: string): readonly ModuleFile[] {
-  const paths = pluginPaths(text);
+function pluginsOf(file: string, root: Node): readonly ModuleFile[] {
+  const list = childOf(root, 'plugins');
+  const items = list?.kind === 'list' ? list.items : [];
+  const paths = items.flatMap((item) =>
+    item.kind === 'scalar' && item.text.includes('./') ? item.text : [],
+  );
   const found = modulesIn(paths, dirname(file));
   const missing = paths.find((path) => /^\.\.?\//.test(path) && !found.some((each) => each.path === path));
   if (missing === undefined) return found;
@@ -197,16 +235,6 @@ function checkPlugins(families: readonly Family[], plugins: readonly ModuleFile[
     const problem = problemOfFamily(families[at]!, families.slice(0, at));
     if (problem !== undefined) throw new UsageError(`${path}: ${problem}`);
   }
-}
-
-/** Finds paths listed under `plugins`. */
-function pluginPaths(text: string): readonly string[] {
-  if (!/\.\//.test(text)) return [];
-  const read = readDocument(text);
-  const root = read.ok && read.root.kind === 'map' ? read.root.entries : [];
-  return root
-    .flatMap(({ key, value }) => (key === 'plugins' && value.kind === 'list' ? value.items : []))
-    .flatMap((item) => (item.kind === 'scalar' ? [item.text] : []));
 }
 
 const modulesIn = (paths: readonly string[], folder: string): readonly ModuleFile[] =>

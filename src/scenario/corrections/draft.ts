@@ -1,9 +1,9 @@
 /** A file with errors. Corrections are tried on it before they are suggested. */
-import { entriesIn, type Node, readDocument } from '../../language/document.js';
+import { entriesIn, moved, type Node, readDocument } from '../../language/document.js';
 import { termsOf } from '../../language/search.js';
 import type { PathProblem } from '../../language/section.js';
 import type { Family } from '../scenario.js';
-import { moved, nodeIn, put } from '../settings.js';
+import { nodeIn, put } from '../settings.js';
 import { type Definition, sentencesOf } from './definitions.js';
 
 export interface Draft {

@@ -2,6 +2,7 @@
 import { estimable, ruled, settings } from '../../language/setting.js';
 import { parseWarmUp } from '../expression/warm-up.js';
 import { REGIONS, STACKS } from '../places/keys.js';
+import { SHARING } from '../sharing/keys.js';
 import { HUNT, VALUES } from './hunt.js';
 import { NETWORK } from './network.js';
 import { byName, listOf, MODULE_PATH, ref, supported } from './shared.js';
@@ -38,6 +39,7 @@ export const TOP = settings({
     compiles: true,
     doc: 'The question that this scenario answers.',
   }),
+  ...SHARING,
   duration: estimable({
     kind: 'time',
     positive: true,

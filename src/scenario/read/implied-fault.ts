@@ -4,7 +4,8 @@ import { childOf, entriesIn, type Node, readDocument } from '../../language/docu
 import { isNull } from '../../language/section.js';
 import type { AnyFault } from '../../sim/faults/index.js';
 import { declaredModel } from '../other-names.js';
-import { applySettings, nodeIn, type Override, put, textIn } from '../settings.js';
+import { afterSettings, nodeIn, type Override, put, textIn } from '../settings.js';
+import { withVariables } from '../sharing/variables.js';
 
 /**
  * Returns the document with that fault, or unchanged. The fault is added before the settings are applied, so that they
@@ -26,9 +27,9 @@ export function withImpliedFault(
           declaredModel(textIn(document, `nodes.${key}.model`) ?? '', known) === hitsModel,
       );
     const isNamed = settings.some(({ path, value }) => path.includes(begins) || value.includes(begins));
-    if (!isNamed && jobsIn(root).length === 0) return [];
+    if (!isNamed && jobsIn(withVariables(root).root).length === 0) return [];
     const others = settings.filter(({ path }) => !/^faults\b/.test(path));
-    return jobsIn(applySettings(root, others, 0).root).map(({ key }) => ({ name, group: key }));
+    return jobsIn(afterSettings(root, others)).map(({ key }) => ({ name, group: key }));
   });
   if (jobs.length !== 1) return root;
   const [{ name, group }] = jobs as [(typeof jobs)[number]];

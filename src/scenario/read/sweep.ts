@@ -14,6 +14,7 @@ import {
   type Entry,
   entriesIn,
   type FoundProblem,
+  moved,
   type Node,
   readDocument,
 } from '../../language/document.js';
@@ -29,7 +30,7 @@ import {
 import { isAlternative } from '../alternatives.js';
 import type { ScenarioContext } from '../context.js';
 import { TOP } from '../keys/top.js';
-import { moved } from '../settings.js';
+import { SHARING } from '../sharing/keys.js';
 import { MOST_VALUES, parseValues } from '../sweep-values.js';
 
 /** One swept parameter. `values` holds the values of a path, or the names of alternatives, in `--set` notation. */
@@ -100,7 +101,8 @@ const WORD = /^[A-Za-z][\w -]*$/;
 function namesOf(context: ScenarioContext, value: Node, path: string, here: string): readonly Node[] {
   const alternatives = entriesIn(value);
   // The alternatives of a file take the place of those of a choice, such as `start`.
-  if ((Object.hasOwn(TOP, path) && Reflect.get(TOP, path).kind !== 'choice') || !WORD.test(path)) {
+  const isKey = Object.hasOwn(TOP, path) && !Object.hasOwn(SHARING, path);
+  if ((isKey && Reflect.get(TOP, path).kind !== 'choice') || !WORD.test(path)) {
     const hint = 'put named alternatives under a new key, such as mode';
     context.report(value, here, { expected: VALUES, received: received(value), hint });
     return [];

@@ -80,7 +80,7 @@ export function parse(models: Models, file: string, values: Place['settings']) {
   const readFile = (path: string) => readOrUndefined(join(dirname(file), path));
   if (!prepared.has(file)) {
     const text = readOrUndefined(file) ?? '';
-    prepared.set(file, { text, parts: prepare(text, { readFile, families }) });
+    prepared.set(file, { text, parts: prepare(text, { file, readFile, families }) });
   }
   const { text, parts } = prepared.get(file)!;
   const settings = Object.entries(values).map(([path, value]) => ({ path, value }));

@@ -9,6 +9,7 @@ import type { Runner } from '../../../experiment/run/runs.js';
 import { type Concluded, runScenario, type ScenarioRequest } from '../../../experiment/run-scenario.js';
 import { codeOf } from '../../../scenario/source.js';
 import { openScenario } from '../../files/scenario-file.js';
+import { withFolders } from '../../files/scenario-folder.js';
 import { type CiOptions, sourceOf, timedSince } from '../ci.js';
 import { eachFile } from '../each-file.js';
 import { UsageError } from '../exit.js';
@@ -28,8 +29,9 @@ export interface RunOptions extends Omit<ScenarioRequest, 'report'>, OutputOptio
 export interface RunCommandOptions extends RunOptions, CiOptions {}
 
 /** Returns the exit code. */
-export const run = (files: readonly string[], options: RunCommandOptions): Promise<number> =>
-  eachFile(files, options, async (file, runner, first) => {
+export function run(paths: readonly string[], options: RunCommandOptions): Promise<number> {
+  const files = withFolders(paths, options.out);
+  return eachFile(files, options, async (file, runner, first) => {
     // A search must not use up the time that later files need for their verdicts.
     const advice = options.advice === true && (options.for === undefined || file === files.at(-1));
     const began = performance.now();
@@ -37,6 +39,7 @@ export const run = (files: readonly string[], options: RunCommandOptions): Promi
     if (data === undefined) return undefined;
     return { verdict: data.result.verdict, suite: timedSince(began, suiteOfRun(file, data, sourceOf(file))) };
   });
+}
 
 const placeOf = (folders: ResultFolders, { seeds, digest }: Result): Place =>
   folders.of(`seed-${slug(seeds[0]!)}-runs-${seeds.length}`, digest);

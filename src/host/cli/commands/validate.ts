@@ -7,6 +7,7 @@ import type { Problem } from '../../../language/problem.js';
 import type { Ignored } from '../../../scenario/changes.js';
 import type { Override } from '../../../scenario/settings.js';
 import { openScenario, ScenarioError } from '../../files/scenario-file.js';
+import { withFolders } from '../../files/scenario-folder.js';
 import { printError, printJson, printText } from '../../files/terminal.js';
 import { EXIT } from '../exit.js';
 import { settingsOf } from '../settings.js';
@@ -19,7 +20,7 @@ export async function validate(
 ): Promise<number> {
   const settings = settingsOf(set);
   let code: number = EXIT.pass;
-  for (const file of files) {
+  for (const file of withFolders(files)) {
     const { problems, warnings, message } = await inspect(file, settings);
     const ok = problems.length === 0;
     if (!ok) code = EXIT.usage;
