@@ -225,7 +225,12 @@ export function comparisonHeadline(result: ComparisonResult): {
     .flatMap(([text, when]) => (text && when ? `${text} ${when}` : (text ?? [])))
     .join(' and ');
   // The rows describe the measured period, and not a failure at another time.
-  const stated = !whenA && !whenB && row === rowOf(result, subject.metric) ? row : undefined;
+  const isOfRow = !whenA && !whenB && row === rowOf(result, subject.metric);
+  // The check then shows the value on which the bound has failed.
+  const lacksValue =
+    (a?.verdict === 'fail' && row?.a_missing === 'too short') ||
+    (b?.verdict === 'fail' && row?.b_missing === 'too short');
+  const stated = isOfRow && !lacksValue ? row : undefined;
   const metric = stated === undefined ? [] : [metricFinding(result, stated)];
   return { text: [verdicts, ...metric, ...otherFailures(sides, subject)].join('. '), row: stated };
 }

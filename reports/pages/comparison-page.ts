@@ -204,10 +204,14 @@ function comparedChecks(result: ComparisonResult, stated: readonly (ComparedRow 
   const checks = all.map(({ text, metric }): Check => {
     const row = metric && result.rows.find((each) => isRowOf(metric, each));
     const sides = (['a', 'b'] as const).map((side) => {
-      const { verdict } = result[side].expectations.find((each) => each.text === text) ?? {};
+      const { verdict, observed } = result[side].expectations.find((each) => each.text === text) ?? {};
       // The row has the value of the measured period, which does not show a failure at another time.
       const when = verdict === 'pass' ? undefined : whenText(result[side].followUp);
-      return verdict === undefined ? null : { verdict, observed: when ?? (row ? sideText(row, side) : '') };
+      const value =
+        verdict === 'fail' && row?.[`${side}_missing`] === 'too short'
+          ? observed
+          : row && sideText(row, side);
+      return verdict === undefined ? null : { verdict, observed: when ?? value ?? '' };
     });
     return { ...checkOfBoth(text, sides), besideAnswer: sidesText(sides, !stated.includes(row)) };
   });

@@ -13,7 +13,7 @@ import { LOOSE_QUANTITY } from './loose-quantity.js';
 
 const MEANINGFUL = [',', ':', '[', ']', '{', '}'];
 const STAND_INS = ['\uE000', '\uE001', '\uE002', '\uE003', '\uE004', '\uE005'];
-const WORDS = new RegExp(String.raw`\$\{[\w-]+\}|${LOOSE_QUANTITY}`, 'g');
+const WORDS = new RegExp(String.raw`\$\{[\w:./%-]+\}|${LOOSE_QUANTITY}`, 'g');
 
 export interface Guarded {
   readonly text: string;

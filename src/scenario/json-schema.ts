@@ -119,7 +119,7 @@ function nodeGroup(models: readonly AnyModel[], families: readonly Family[], key
   });
   return {
     ...mappingSchema({ ...NODE, model }, keywords),
-    not: { required: ['model', 'code'] },
+    not: { type: 'object', required: ['model', 'code'] },
     allOf: models.map((one) => ({
       if: { properties: { model: { enum: namesOf(one) } }, required: ['model'] },
       // biome-ignore lint/suspicious/noThenProperty: `then` is a JSON Schema keyword

@@ -25,7 +25,7 @@ export function located(
       path,
       expected,
       received: got,
-      hint: undeclaredHint(got, parts) ?? hint ?? withSettings,
+      hint: undeclaredHint(offset, parts) ?? hint ?? withSettings,
     };
   });
   // The copies of a stack come from the same text, so report each of their errors only once.
@@ -37,11 +37,14 @@ export function located(
     .slice(0, MOST_PROBLEMS);
 }
 
-/** Without `vars`, a reference to a variable is ordinary text. */
-const undeclaredHint = (received: string, parts: readonly Part[]): string | undefined =>
-  received.includes('${') && !parts.some(({ text }) => /\bvars["']?:/.test(text))
-    ? 'declare each variable with its default under vars, as in vars: { rate: 100/s }'
+/** Without `vars`, a reference to a variable is ordinary text. An expression then ends at its brace. */
+function undeclaredHint(offset: number, parts: readonly Part[]): string | undefined {
+  const { text, offset: start } = partAt(parts, offset);
+  const isAtReference = text.slice(Math.max(0, offset - start - 1), offset - start + 2).includes('${');
+  return isAtReference && !parts.some((part) => /\bvars["']?:/.test(part.text))
+    ? 'declare each variable with its default under the top-level key vars'
     : undefined;
+}
 
 function positionsIn(parts: readonly Part[], placed: readonly Placed[]) {
   const startsOf = new Map(parts.map((part) => [part, lineStarts(part.text)]));

@@ -161,7 +161,7 @@ function metricsOf(result: ComparisonResult): readonly Block[] {
     result.seeds.length > 1
       ? `No metric moved significantly in ${result.seeds.length} pairs of runs.`
       : 'One pair of runs cannot show whether a metric moved.';
-  const rough = roughValuesText(result, { a: 'before the change', b: 'after the change' });
+  const rough = roughValuesText({ ...result, rows }, { a: 'before the change', b: 'after the change' });
   const doubts = undecidedDifferenceTexts(result, 'before and after the change');
   return [
     ...(rows.length === 0 ? [paragraph(none)] : capped(table(columns, body), ROWS_MAX)),

@@ -207,10 +207,10 @@ function withRoughValues(rows: readonly Row[], { expectations }: Result): readon
   });
 }
 
-/** Short runs underestimate. A rough value is the lower one only if its interval, which includes that bias, is lower. */
+/** Short runs underestimate. A rough value is below a steady one only if its interval, which includes that bias, is. */
 function ofRoughValues(row: ComparedRow, a: SideRow | undefined, b: SideRow | undefined): ComparedRow {
   const [lower, higher] = row.verdict === 'lower' ? [b, a] : row.verdict === 'higher' ? [a, b] : [];
-  const isOpen = lower?.isRough && (lower.ciHigh ?? Infinity) >= higher!.value!;
+  const isOpen = lower?.isRough && !higher!.isRough && (lower.ciHigh ?? Infinity) >= higher!.value!;
   return isOpen ? { ...row, verdict: 'no difference shown' } : row;
 }
 

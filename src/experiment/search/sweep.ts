@@ -78,6 +78,7 @@ function wordsOf(
     return { words: [group!, amount === 'cpu' ? 'CPU' : amount, bound!.replace(/s$/, '')], least: 3 };
   if (section === 'nodes' || section === 'clients')
     return { words: [group ?? '', ...spoken.slice(2)], least: steps.length - 1 };
+  if (section === 'vars') return { words: spoken.slice(1), least: 1 };
   if (section === 'faults') return { words: ['fault', ...spoken.slice(1)], least: steps.length };
   return { words: spoken, least: steps.length };
 }

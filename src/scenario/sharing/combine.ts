@@ -1,7 +1,7 @@
 /** The two ways to combine documents: `include` joins them, and `extends` lays one over another. */
 import { childOf, type Entry, entriesIn, type Node } from '../../language/document.js';
 import { isEmpty, isNull, join, type PathProblem, quoted, received } from '../../language/section.js';
-import { didYouMean, oneOf } from '../../language/suggest.js';
+import { didYouMean, nearest, oneOf } from '../../language/suggest.js';
 import { withoutBound } from '../expectations/keyword.js';
 
 export interface Combining {
@@ -69,17 +69,25 @@ export function laidOver(base: Node, own: Node, context: Combining, path = ''): 
     const inherited = entries.get(key)?.value;
     const isRemoval = isNull(value) && !isEmpty(value);
     if (isRemoval && entries.delete(key)) continue;
-    if (isRemoval && ['nodes', 'clients', 'vars'].includes(path))
+    const isGroup = path === 'nodes' || path === 'clients';
+    if ((isRemoval && (isGroup || path === 'vars')) || (isGroup && !inherited && isMisspelled(entry, base)))
       context.report({
         offset: keyOffset,
         path: here,
-        expected: `an inherited name to remove: ${oneOf(entries.keys())}`,
+        expected: `an inherited name: ${oneOf(entries.keys())}`,
         received: quoted(key),
         hint: didYouMean(key, entries.keys()),
       });
     else entries.set(key, inherited ? { ...entry, value: laidOver(inherited, value, context, here) } : entry);
   }
   return mapOf(entries.values(), own);
+}
+
+/** Whether an entry is too incomplete for a new group, and resembles an inherited one. A copy of a stack adds a suffix. */
+function isMisspelled({ key, value }: Entry, groups: Node): boolean {
+  if (['model', 'code', 'target'].some((each) => childOf(value, each))) return false;
+  const names = entriesIn(groups).map((each) => each.key);
+  return !names.some((name) => key.startsWith(`${name}-`)) && nearest(key, names) !== undefined;
 }
 
 const textOf = (item: Node): string => (item.kind === 'scalar' ? item.text : '');

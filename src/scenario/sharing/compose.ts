@@ -16,6 +16,7 @@ import {
 import type { ReadFile } from '../../language/outside.js';
 import { isNull, join, type PathProblem, quoted, received } from '../../language/section.js';
 import { didYouMean } from '../../language/suggest.js';
+import { TOP } from '../keys/top.js';
 import { type Combining, joined, laidOver } from './combine.js';
 import { withoutExtensions, withoutKeys } from './keys.js';
 import { folderOf, isAbsolute, joinedPath, withRebasedPaths } from './paths.js';
@@ -92,7 +93,13 @@ export function compose(text: string, { file, readFile, canonical = (path) => pa
     if (folder === '' || isAbsolute(path)) return undefined;
     return canonical(joinedPath(folder, path)).replace(/^(?!\.\.\/)/, './');
   };
-  return { ok: true, parts, root: withRebasedPaths(root, rebase) };
+  return { ok: true, parts, root: inUsualOrder(withRebasedPaths(root, rebase)) };
+}
+
+function inUsualOrder(root: Node): Node {
+  const keys = Object.keys(TOP);
+  const entries = entriesIn(root).toSorted((a, b) => keys.indexOf(a.key) - keys.indexOf(b.key));
+  return { kind: 'map', entries, offset: root.offset };
 }
 
 /** Resolves the last file of `chain`, in which each file names the next one. */

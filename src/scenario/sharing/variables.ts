@@ -102,7 +102,11 @@ const unknown = (written: string, name: string, values: ReadonlyMap<string, Node
   expected: values.size === 0 ? 'a variable that vars declares' : `a variable: ${oneOf(values.keys())}`,
   received: quoted(written),
   hint:
-    (values.has(name) ? 'close the brace' : didYouMean(name, values.keys())) ??
+    (values.has(name)
+      ? 'close the brace'
+      : name.includes(':')
+        ? undefined
+        : didYouMean(name, values.keys())) ??
     `state the name and its default under vars, or write $${OPEN} for the text ${OPEN}`,
 });
 
@@ -135,7 +139,7 @@ function declarationProblems(vars: Node): PathProblem[] {
 
 /** The names to which a text refers. */
 export const variablesIn = (text: string): readonly string[] =>
-  text.includes(OPEN) ? [...text.matchAll(REFERENCE)].flatMap(([, name]) => name ?? []) : [];
+  text.includes(OPEN) ? [...text.matchAll(REFERENCE)].flatMap(([, name]) => name?.split(':')[0] ?? []) : [];
 
 /** The paths of the values that refer to each variable, in the notation of settings. */
 export function usesIn(root: Node): ReadonlyMap<string, readonly string[]> {
