@@ -32,8 +32,11 @@ import { example, models } from './models.js';
 const KINDS = FAULTS.map(({ name }) => name);
 
 type Schema = { readonly [key: string]: Json };
-const schema = scenarioJsonSchema([defineFamily({ name: 'test', models: [...models.values()] })]);
-const defs = schema.$defs as Readonly<Record<string, Schema>>;
+const families = [defineFamily({ name: 'test', models: [...models.values()] })];
+const schema = scenarioJsonSchema(families);
+/** The schema for editors also accepts variables and the parts of a mapping, which the parser never sees. */
+const resolved = scenarioJsonSchema(families, { isResolved: true });
+const defs = resolved.$defs as Readonly<Record<string, Schema>>;
 const read = (text: string) => parseScenario(text, { file: 'x.yaml', models });
 
 /** The example scenario, parsed and printed again as standard YAML. */
@@ -206,7 +209,7 @@ test('the schema and the parser agree on parameters that are mappings, lists or 
   ] as const) {
     const text = JSON.stringify(file(params as Json));
     expect([text, read(text).ok]).toEqual([text, isValid]);
-    expect([text, validate(schema, file(params as Json)).length === 0]).toEqual([text, isValid]);
+    expect([text, validate(resolved, file(params as Json)).length === 0]).toEqual([text, isValid]);
   }
 });
 

@@ -4,7 +4,7 @@ import { type Command, Help, type HelpConfiguration, Option } from 'commander';
 /** The commands, and the options that several commands share, under their headings and in the order of the help. */
 const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Evaluate a first design:': ['new', 'run', 'limit', 'size', 'compare', 'report'],
-  'Explore and edit a design:': ['open', 'estimate', 'sweep', 'models', 'validate'],
+  'Explore and edit a design:': ['open', 'estimate', 'sweep', 'models', 'validate', 'resolve'],
   'Test correctness:': ['hunt', 'replay', 'check', 'determinism'],
   'Start from measurements:': ['import', 'calibrate'],
   'Calculate without a scenario:': ['theory', 'partition', 'cache'],

@@ -39,7 +39,6 @@ export const TOP = settings({
     compiles: true,
     doc: 'The question that this scenario answers.',
   }),
-  ...SHARING,
   duration: estimable({
     kind: 'time',
     positive: true,
@@ -163,4 +162,5 @@ export const TOP = settings({
     'The settings of foretell hunt, which define what it randomises for each seed. The faults in the file are injected too, unless you pass --set faults=[].',
     (schemaOf) => schemaOf({ kind: 'mapping', keys: HUNT }),
   ),
+  ...SHARING,
 });

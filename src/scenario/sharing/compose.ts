@@ -97,7 +97,7 @@ export function compose(text: string, { file, readFile, canonical = (path) => pa
 }
 
 function inUsualOrder(root: Node): Node {
-  const keys = Object.keys(TOP);
+  const keys = ['name', 'question', VARS, ...Object.keys(TOP)];
   const entries = entriesIn(root).toSorted((a, b) => keys.indexOf(a.key) - keys.indexOf(b.key));
   return { kind: 'map', entries, offset: root.offset };
 }

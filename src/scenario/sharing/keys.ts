@@ -10,7 +10,7 @@ export const EXTENSION = 'x-';
 
 export const SHARING = settings({
   extends: ruled(
-    'The file that this file changes. Mappings are merged, other values are replaced, and null removes a key. Inherited expectations stay, unless this file gives one another bound, or lists it as `drop: EXPECTATION`.',
+    'The file that this file changes. Mappings are merged, other values are replaced, and null removes a key. Inherited expectations stay, unless this file gives one another bound, or lists it as an item with the key `drop`.',
     { type: 'string', examples: ['base.yaml'] },
   ),
   include: ruled(
