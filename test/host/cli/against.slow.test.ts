@@ -89,6 +89,22 @@ test('a change of data, or of a module that a model imports, is a change of the 
   expect(stdout).toContain('Skipped 1 unchanged scenario');
 });
 
+test('a program that uses a package has changed only if its code has', () => {
+  const program = `import { createServer } from 'node:http';
+    import { text } from 'words';
+    createServer((_, response) => response.end(text)).listen(80);`;
+  const { against, write } = repository({
+    '.gitignore': 'out\nnode_modules\n',
+    'package.json': '{ "type": "module" }',
+    'node_modules/words/index.js': "exports.text = 'a';",
+    'server.js': program,
+    'a.yaml': small().replace('nodes: {', 'nodes: { own: { code: ./server.js },'),
+  });
+  expect(against('a.yaml').stdout).toContain('no scenario has changed');
+  write('server.js', program.replace('end(text)', 'end(text + 1)'));
+  expect(against('a.yaml').stdout).toContain('| ./server.js |  | changed |');
+});
+
 test('a repair passes, and new, removed and formerly invalid scenarios are named', () => {
   const { against, write, at } = repository({
     'a.yaml': small('wait 30ms'),

@@ -9,7 +9,6 @@ import { flagsText } from '../../../experiment/run/seeds.js';
 import { seedsText } from '../../../experiment/verdict/until-ci.js';
 import { quoted } from '../../../kernel/text.js';
 import { differencesOf } from '../../../scenario/differences.js';
-import type { ScenarioFile } from '../../../scenario/source.js';
 import { receiveSignals } from '../../executors/interrupts.js';
 import { type Snapshot, snapshotOf } from '../../files/git-snapshot.js';
 import { pasteable } from '../../files/pasteable.js';
@@ -21,6 +20,7 @@ import { EXIT, UsageError } from '../exit.js';
 import { exitUnlessInterrupted, withRunner } from '../runner.js';
 import { settingsOf } from '../settings.js';
 import { mistakeOf } from '../user-errors.js';
+import { changedFiles } from './changed-files.js';
 import { type CompareOptions, compareDesigns } from './designs.js';
 
 interface Comparing {
@@ -93,7 +93,7 @@ async function effectOn(file: string, comparing: Comparing): Promise<Effect> {
     return data ? { file, kind: before, result: data.result } : { file, kind: 'unfinished' };
   }
   const texts = [before.source.resolved(settings), after.resolved(settings)] as const;
-  const files = changedFiles(before.source, after);
+  const files = await changedFiles(before, { source: after, loaded });
   if (texts[0] === texts[1] && files.length === 0) return { file, kind: 'unchanged' };
   if (runner.stopped) return { file, kind: 'unfinished' };
   const flags = flagsText({ settings: set, shuffleTies: runner.options.shuffleTies === true });
@@ -126,14 +126,4 @@ async function formerVersion(file: string, { ref, base, options, runner }: Compa
     );
     return 'repaired';
   }
-}
-
-/** The files of data and code that both versions read, and whose contents differ. */
-function changedFiles(before: ScenarioFile, after: ScenarioFile): readonly string[] {
-  const old = new Map(before.sources().slice(1));
-  const changed = after
-    .sources()
-    .slice(1)
-    .filter(([path, text]) => old.has(path) && old.get(path) !== text);
-  return [...new Set(changed.map(([path]) => path.replace(/\?.*/, '')))];
 }
