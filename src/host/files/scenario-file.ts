@@ -195,7 +195,7 @@ function exists(path: string): boolean {
 /** Returns a function that lists the modules that a scenario names when settings are applied to it. */
 function modelFilesIn(file: string, document: Composed) {
   if (!document.ok) return () => NO_MODEL_FILES;
-  const pathsIn = (root: Node) => valuesBelow(root).filter(({ value }) => /^\.\.?\//.test(value));
+  const pathsIn = (root: Node) => valuesBelow(root).filter(({ value }) => /^\.\.?(\/|$)/.test(value));
   const written = afterSettings(document.root, []);
   const ofFile = pathsIn(written);
   return (settings: readonly Override[]): ModelFiles => {

@@ -91,7 +91,7 @@ export function compose(text: string, { file, readFile, canonical = (path) => pa
   const rebase = (path: string, offset: number) => {
     const folder = folderOf(partAt(parts, offset).path);
     if (folder === '' || isAbsolute(path)) return undefined;
-    return canonical(joinedPath(folder, path)).replace(/^(?!\.\.\/)/, './');
+    return canonical(joinedPath(folder, path)).replace(/^(?!\.\.(\/|$))/, './');
   };
   return { ok: true, parts, root: inUsualOrder(withRebasedPaths(root, rebase)) };
 }

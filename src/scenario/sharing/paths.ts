@@ -5,7 +5,7 @@ import { VARS } from './variables.js';
 /** Converts a path that the file at `offset` states. Returns `undefined` if it needs no change. */
 export type Rebase = (path: string, offset: number) => string | undefined;
 
-const RELATIVE = /^\.\.?\//;
+const RELATIVE = /^\.\.?(\/|$)/;
 const OF_MODULES = ['model', 'object', 'code', 'driver', 'plugins'];
 /** These keys hold prose, or text that only a program reads. */
 const OF_TEXT = /^(name|question|unknown\.reason)$|\b(nodes|clients)\.[^.]+\.(env\b|files\.)/;

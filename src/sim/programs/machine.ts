@@ -1,6 +1,6 @@
 /** The operating system of a node that runs a program. A restart creates a new one. */
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
-import type { Failure, NodeId, RequestSpec } from '../../model/message.js';
+import type { Failure, Message, NodeId, RequestSpec } from '../../model/message.js';
 import type {
   Accept,
   Address,
@@ -46,6 +46,7 @@ export const hostName = ({ name }: Node): string => name.replace('/', '-').toLow
 
 const LOCAL = ['localhost', '127.0.0.1', '[::1]'];
 const TIMERS_MAX = 16;
+const FULL_DISK_PAUSE = SECOND / 10;
 /** The disk keeps every write of a run in memory. */
 const WRITTEN_MB_MAX = 256;
 /** A long timeout, so that a call through a proxy ends when the program's own HTTP client gives up. */
@@ -68,6 +69,8 @@ export class NodeMachine implements Machine, Owner {
     readonly node: Node,
     readonly env: Machine['env'],
     private readonly usage: Usage,
+    /** Such a node exchanges ordinary messages, so its log belongs to the steps of the journal. */
+    private readonly isOnStdio = false,
   ) {
     this.host = hostName(node);
     this.isDriver = node.group.model === undefined;
@@ -130,6 +133,8 @@ export class NodeMachine implements Machine, Owner {
       if (node.slowness !== 1) noteSlowed(node);
       const at = node.disk.startSync(now, node.slowness);
       if (at !== Infinity) this.after(at - now, finish);
+      // The whole process may be waiting, so it must go on when the disk has room again.
+      else if (this.isOnStdio) this.after(FULL_DISK_PAUSE, () => this.syncFile(file, false, done));
     }
   }
 
@@ -153,6 +158,11 @@ export class NodeMachine implements Machine, Owner {
     // If no node is listed, the first one refuses the connection.
     const listed = nodes.filter((id) => world.nodes[id]!.isListed);
     return { kind: 'program', node: listed[Math.floor(draw * listed.length)] ?? nodes[0]!, port };
+  }
+
+  send(to: NodeId, message: Message): void {
+    this.usage.sendsTo.add(this.platform.world.nodes[to]!.group.name);
+    this.node.ctx.send(to, message);
   }
 
   connect(node: NodeId, events: SocketEvents, port?: number): Socket {
@@ -194,22 +204,28 @@ export class NodeMachine implements Machine, Owner {
 
   log(line: LogLine): void {
     const { log, world } = this.platform;
-    log?.({ origin: this.origin, ...line, node: this.node.id, at: world.kernel.now });
+    if (this.isOnStdio) world.trace?.note?.(this.node.id, line.wholeText ?? line.text);
+    else log?.({ origin: this.origin, ...line, node: this.node.id, at: world.kernel.now });
   }
 
   exit(exception?: string): void {
+    if (exception !== undefined) this.fail(`threw ${exception}`);
     if (!this.isAlive) return;
-    const { node, platform } = this;
-    if (exception !== undefined)
-      platform.world.violate(node, 'no-exception', `${node.name} threw ${exception}`);
     this.shutDown();
-    platform.exited(node);
+    this.platform.exited(this.node);
   }
 
-  giveUp(what: string): void {
+  /** Fails the run, and ends the process. `what` follows the name of the node. */
+  fail(what: string): void {
+    if (!this.isAlive) return;
+    this.platform.world.violate(this.node, 'no-exception', `${this.node.name} ${what}`);
+    this.exit();
+  }
+
+  giveUp(what: string, how: Platform['aborted'] = 'unsimulated'): void {
     if (!this.isAlive) return;
     this.isAlive = false;
-    this.platform.aborted = 'unsimulated';
+    this.platform.aborted = how;
     this.platform.world.giveUp(`${this.node.group.name} ${what}`);
   }
 

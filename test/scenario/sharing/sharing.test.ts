@@ -195,6 +195,11 @@ sweep: { nodes.a.model: [ ./n.js, service ] }`;
     });
   });
 
+  test('the folder of a program may be that of the file, or its parent', () => {
+    const nodes = { a: { code: './team' }, b: { code: './' } };
+    expect(moved('nodes: { a: { code: . }, b: { code: .. } }')).toEqual({ nodes });
+  });
+
   test('a path that begins with a variable is relative to the file of the variable only if its value says so', () => {
     const files = { 'team/a.yaml': 'a: [ empirical(${data}/t.csv), empirical(${env}.csv) ]' };
     const { a } = dataOf('include: team/a.yaml\nvars: { data: ./data, env: test }', files);

@@ -1,5 +1,7 @@
 /** Finds the files of data and code whose contents differ between two versions of a scenario. */
 
+import { fileURLToPath } from 'node:url';
+import { languageOf } from '../../programs/language.js';
 import type { ComparedDesign } from './designs.js';
 
 type Version = Pick<ComparedDesign, 'source' | 'loaded'>;
@@ -17,7 +19,8 @@ export async function changedFiles(before: Version, after: Version): Promise<rea
 
 async function contentsOf({ source, loaded }: Version): Promise<ReadonlyMap<string, string>> {
   const contents = new Map(source.sources().slice(1));
-  for (const { path, url } of loaded.modelFiles.programs) contents.set(path, await codeOf(url));
+  for (const { path, url } of loaded.modelFiles.programs)
+    if (languageOf(fileURLToPath(url)) === 'javascript') contents.set(path, await codeOf(url));
   return contents;
 }
 
