@@ -2,6 +2,7 @@
 import { estimable, ruled, settings } from '../../language/setting.js';
 import { parseWarmUp } from '../expression/warm-up.js';
 import { REGIONS, STACKS } from '../places/keys.js';
+import { SHARING } from '../sharing/keys.js';
 import { HUNT, VALUES } from './hunt.js';
 import { NETWORK } from './network.js';
 import { byName, listOf, MODULE_PATH, ref, supported } from './shared.js';
@@ -161,4 +162,5 @@ export const TOP = settings({
     'The settings of foretell hunt, which define what it randomises for each seed. The faults in the file are injected too, unless you pass --set faults=[].',
     (schemaOf) => schemaOf({ kind: 'mapping', keys: HUNT }),
   ),
+  ...SHARING,
 });
