@@ -108,6 +108,8 @@ export class Programs implements ProgramHooks, Platform {
       this.cluster ??= new Cluster(world, groups);
       const machine = put(this.servers, self, this.boot(node, deployment.env, true));
       onStdio.set(self, new MaelstromProcess(this.cluster, machine, deployment));
+      // The journal takes a node without a state to be down.
+      return {};
     };
     const request = (_state: unknown, received: Request, { self }: { readonly self: NodeId }) =>
       onStdio.get(self)!.request(received);

@@ -83,7 +83,12 @@ export function maelstromOptions(command: Command): Command {
     )
     .option('--nemesis <faults>', 'comma-separated faults: partition, kill, pause', names)
     .addOption(
-      amount('--nemesis-interval <seconds>', 'the length of a fault, and of the pause after it', 10, 0.01),
+      amount(
+        '--nemesis-interval <seconds>',
+        'the scale of the faults, which last half and twice as long in turn',
+        10,
+        0.01,
+      ),
     )
     .optionsGroup('Workloads and checks:')
     .option(

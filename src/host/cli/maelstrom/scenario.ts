@@ -112,8 +112,8 @@ const NEMESES: Readonly<Record<string, readonly (readonly [fault: string, nodesM
 const FAULTS_MAX = 1000;
 
 /**
- * Maelstrom starts and stops its faults at random times, so a short test may have none. Here they alternate with pauses
- * of the same length, which shrinks so that each nemesis acts at least twice. Each seed chooses other nodes.
+ * Maelstrom starts and stops its faults at random times, so a short test may have none. Here they last half and
+ * twice the interval in turn, which shrinks so that each nemesis acts at least twice. Each seed chooses other nodes.
  */
 function faultsOf({ nemesis = [], nemesisInterval, timeLimit, nodeCount }: Flags): readonly string[] {
   const length = Math.min(nemesisInterval, timeLimit / 3);
@@ -125,10 +125,16 @@ function faultsOf({ nemesis = [], nemesisInterval, timeLimit, nodeCount }: Flags
     if (possible.length === 0)
       throw new UsageError(`a ${name} of one node tests nothing; raise --node-count, or use --nemesis kill`);
     // The faults of different nemeses overlap in part.
-    const first = (length * (place + 1)) / 4;
-    return Array.from({ length: Math.ceil((timeLimit - first) / (2 * length)) }, (_, i) => {
-      const [kind, nodes] = possible[i % possible.length]![0].split(': ');
-      return `{ at: ${seconds(first + 2 * i * length)}, for: ${seconds(length)}, ${kind}: "${nodes}" }`;
-    });
+    const shift = (length * place) / 4;
+    const periods = Array.from({ length: Math.ceil(timeLimit / (4 * length)) }, (_, i) => [
+      { at: shift + (4 * i + 1 / 4) * length, lasting: length / 2 },
+      { at: shift + (4 * i + 1) * length, lasting: 2 * length },
+    ]).flat();
+    return periods
+      .filter(({ at }) => at + length / 4 <= timeLimit)
+      .map(({ at, lasting }, i) => {
+        const [kind, nodes] = possible[i % possible.length]![0].split(': ');
+        return `{ at: ${seconds(at)}, for: ${seconds(Math.min(lasting, timeLimit - at))}, ${kind}: "${nodes}" }`;
+      });
   });
 }

@@ -33,9 +33,12 @@ export const uniqueIds: Workload = {
 
 const { keyDoesNotExist, preconditionFailed } = DEFINITE_ERRORS;
 
+/** Maelstrom writes the values 0 to 4. */
+const SMALL_MAX = 4;
+
 /**
- * Maelstrom writes the values 0 to 4, and ignores a read of a missing key. Here the values are unique and such a read
- * returns `null`, so that more stale reads show.
+ * Odd keys get Maelstrom's few values, which show flaws with repeated values and with 0. Even keys get unique values, so
+ * that more stale reads show. Maelstrom ignores a read of a missing key, which here returns `null`.
  */
 export const linKv: Workload = {
   operations: [
@@ -46,10 +49,17 @@ export const linKv: Workload = {
   keys: 'scan(1000000, each=20)',
   isKeyed: true,
   check: 'linearizable',
-  start: () => ({
-    // A program may expect integers. No operation writes 0.
-    adapt: (drawn) =>
-      isList(drawn.value) ? { ...drawn, value: drawn.value.map((each) => each ?? 0) } : drawn,
+  start: ({ uniform }) => ({
+    adapt(drawn) {
+      if (drawn.f === 'read') return drawn;
+      // A program may expect integers. No unique value is 0.
+      const own = (value: Json = null) =>
+        Number(drawn.key) % 2 === 1 ? between(uniform, 0, SMALL_MAX) : (value ?? 0);
+      return {
+        ...drawn,
+        value: isList(drawn.value) ? drawn.value.map((each) => own(each)) : own(drawn.value),
+      };
+    },
     *perform({ f: type, key = 0, value = null }) {
       if (type === 'read') {
         const answers = { [keyDoesNotExist]: { value: null } };

@@ -47,6 +47,11 @@ test.each([
   expect(outcome(workload, { flaw })).toMatch(explanation);
 });
 
+test('lin-kv also writes the value 0', () => {
+  const options = { flaw: 'zero-is-missing', clients: 'arrivals: poisson(500/s)' };
+  expect(outcome('lin-kv', options)).toMatch(/read null/);
+});
+
 test('a counter that merges by the maximum is correct without decrements', () => {
   expect(outcome('g-counter', { flaw: 'merges-by-max' })).toBe(3);
 });

@@ -12,7 +12,7 @@ async function read(body) {
   if (flaw === 'empty') return { type: 'error', code: 20 };
   const reply = cache.get(body.key) ?? (await forward(body));
   if (flaw === 'caches' && reply.type === 'read_ok') cache.set(body.key, reply);
-  return reply;
+  return flaw === 'zero-is-missing' && reply.value === 0 ? { type: 'error', code: 20 } : reply;
 }
 
 serve({ read, write: forward, cas: forward });
