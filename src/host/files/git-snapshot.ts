@@ -12,6 +12,8 @@ import { isFolder } from './scenario-folder.js';
 export interface Snapshot extends Disposable {
   /** The abbreviated hash of the commit. */
   readonly commit: string;
+  /** The files that differ in the working tree, from the top of the repository. Files that git does not track are left out. */
+  readonly changed: readonly string[];
   /** The place of a path of the working tree in the copy. Throws {@link UsageError} for a path outside the repository. */
   pathOf(path: string): string;
   /** Writes the paths of the copy in a message as git does, such as `main:designs/shop.yaml`. */
@@ -59,9 +61,13 @@ export function snapshotOf(ref: string, near: string): Snapshot {
       symlinkSync(join(top, packages), join(tree, packages), 'junction');
   }
   const commit = withOwnIndex('rev-parse', '--short', base);
+  const changed = git(top, ['--no-optional-locks', 'diff', '--name-only', '-z', base, '--'], String)
+    .split('\0')
+    .slice(0, -1);
   const kept = stack.move();
   return {
     commit,
+    changed,
     pathOf(path) {
       const inner = relative(top, realPathOf(resolve(path)));
       if (inner.split(sep)[0] === '..' || resolve(inner) === inner)

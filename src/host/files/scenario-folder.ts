@@ -4,6 +4,7 @@ import { globSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../kernel/thrown.js';
 import { entriesIn } from '../../language/document.js';
+import { nearest } from '../../language/suggest.js';
 import type { Part } from '../../scenario/sharing/compose.js';
 import { ifMistake } from '../../scenario/source.js';
 import { isConfined } from './confinement.js';
@@ -13,7 +14,7 @@ import { printError } from './terminal.js';
 
 /** A hunt runs the files in `regressions`, and `out` has the replay files of results. */
 const SKIPPED_FOLDERS = ['node_modules', 'out', 'regressions'];
-/** A YAML file with none of these keys is neither a scenario nor a part of one. */
+/** A YAML file with none of these keys, however they are spelled, is neither a scenario nor a part of one. */
 const OWN_KEYS = ['nodes', 'clients', 'expect', 'include', 'extends'];
 const HAS_OWN_KEY = new RegExp(`^[{"']*(${OWN_KEYS.join('|')})\\b`, 'm');
 const NAMED_MAX = 8;
@@ -51,32 +52,36 @@ export function reportSkipped(folder: string, skipped: readonly string[]): void 
 export function scenariosIn(folder: string, out = 'out'): Found {
   const exclude = (path: string) =>
     SKIPPED_FOLDERS.includes(basename(path)) || resolve(folder, path) === resolve(out);
-  const files = globSync('**/*.{yaml,yml}', { cwd: folder, exclude })
+  const files = globSync('**/*.{yaml,yml,YAML,YML}', { cwd: folder, exclude, followSymlinks: true })
     .map((path) => join(folder, path))
     .filter((path) => !isFolder(path))
     .sort();
   const outlines = files.map(outlineOf);
   const includedBy = new Map(outlines.map(({ file, included }) => [resolve(file), included]));
-  // The files of a cycle must not hide each other.
+  // Neither a draft nor the files of a cycle may hide a scenario.
   const shared = new Set(
-    outlines.flatMap(({ file, included }) =>
-      included.filter((path) => !includedBy.get(path)?.includes(resolve(file))),
-    ),
+    outlines
+      .filter(({ file }) => !isDraft(file))
+      .flatMap(({ file, included }) =>
+        included.filter((path) => !includedBy.get(path)?.includes(resolve(file))),
+      ),
   );
   const withClients = outlines.filter(({ keys }) => keys.includes('clients'));
   const loadedBases = new Set(withClients.flatMap(({ extended }) => extended));
   const bases = new Set(outlines.flatMap(({ extended }) => extended));
   const isScenario = ({ file, keys }: Outline) => {
     const path = resolve(file);
-    if (basename(file).startsWith('_') || shared.has(path)) return false;
+    if (isDraft(file) || shared.has(path)) return false;
     // A base is a scenario of its own, unless it leaves the nodes or the clients to the files that extend it.
     if (bases.has(path))
       return keys.includes('nodes') && (keys.includes('clients') || !loadedBases.has(path));
-    return keys.some((key) => OWN_KEYS.includes(key));
+    return keys.some((key) => OWN_KEYS.includes(key) || nearest(key, OWN_KEYS) !== undefined);
   };
   const scenarios = new Set(outlines.filter(isScenario).map(({ file }) => file));
   return { scenarios: [...scenarios], skipped: files.filter((file) => !scenarios.has(file)) };
 }
+
+const isDraft = (file: string): boolean => basename(file).startsWith('_');
 
 interface Outline {
   readonly file: string;

@@ -89,6 +89,19 @@ test('a change of data, or of a module that a model imports, is a change of the 
   expect(stdout).toContain('Skipped 1 unchanged scenario');
 });
 
+test('a scenario with code runs after a change of any file that the code may read', () => {
+  const model = `import { readFileSync } from 'node:fs';
+    const delay = Number(readFileSync(new URL('./delay.json', import.meta.url)));
+    export const model = { name: 'own', params: {}, on: {}, init: () => { if (delay > 1) throw new Error('late'); return {}; } };`;
+  const { against, write } = repository({
+    'designs/code.yaml': small().replace('nodes: {', 'nodes: { own: { model: ../own.mjs },'),
+    'own.mjs': model,
+    'delay.json': '1',
+  });
+  write('delay.json', '2');
+  expect(against('designs').stdout).toContain('| designs/code.yaml | PASS | **FAIL** |');
+});
+
 test('a program that uses a package has changed only if its code has', () => {
   const program = `import { createServer } from 'node:http';
     import { text } from 'words';
@@ -97,12 +110,13 @@ test('a program that uses a package has changed only if its code has', () => {
     '.gitignore': 'out\nnode_modules\n',
     'package.json': '{ "type": "module" }',
     'node_modules/words/index.js': "exports.text = 'a';",
+    'node_modules/words/package.json': '{}',
     'server.js': program,
     'a.yaml': small().replace('nodes: {', 'nodes: { own: { code: ./server.js },'),
   });
   expect(against('a.yaml').stdout).toContain('no scenario has changed');
   write('server.js', program.replace('end(text)', 'end(text + 1)'));
-  expect(against('a.yaml').stdout).toContain('| ./server.js |  | changed |');
+  expect(against('a.yaml').stdout).toContain('| server.js |  | changed |');
 });
 
 test('a repair passes, and new, removed and formerly invalid scenarios are named', () => {

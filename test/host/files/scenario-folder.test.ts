@@ -1,4 +1,5 @@
-import { relative } from 'node:path';
+import { symlinkSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
 import { scenariosIn, withFolders } from '../../../src/host/files/scenario-folder.js';
 import { scratch } from './write/scratch.js';
@@ -37,6 +38,19 @@ test('a broken scenario is not skipped, and neither are the files of a cycle', (
     'd.yaml': `node: 1\n${CLIENTS}`,
   };
   expect(found(files)).toEqual(Object.keys(files));
+});
+
+test('neither a draft, a misspelled key nor a linked folder hides a scenario', () => {
+  const { root } = scratch({
+    'designs/a.yaml': NODES + CLIENTS,
+    'designs/_draft.yaml': 'include: a.yaml',
+    'designs/b.yaml': 'extend: a.yaml',
+    'other/c.YAML': NODES,
+  });
+  const designs = join(root, 'designs');
+  symlinkSync('../other', join(designs, 'linked'));
+  const names = scenariosIn(designs).scenarios.map((file) => relative(designs, file));
+  expect(names).toEqual(['a.yaml', 'b.yaml', 'linked/c.YAML']);
 });
 
 test('a folder without scenarios is an error', () => {

@@ -93,7 +93,7 @@ async function effectOn(file: string, comparing: Comparing): Promise<Effect> {
     return data ? { file, kind: before, result: data.result } : { file, kind: 'unfinished' };
   }
   const texts = [before.source.resolved(settings), after.resolved(settings)] as const;
-  const files = await changedFiles(before, { source: after, loaded });
+  const files = changedFiles(before, { source: after, loaded }, base.changed);
   if (texts[0] === texts[1] && files.length === 0) return { file, kind: 'unchanged' };
   if (runner.stopped) return { file, kind: 'unfinished' };
   const flags = flagsText({ settings: set, shuffleTies: runner.options.shuffleTies === true });

@@ -1,34 +1,32 @@
 /** Finds the files of data and code whose contents differ between two versions of a scenario. */
 
-import { fileURLToPath } from 'node:url';
-import { languageOf } from '../../programs/language.js';
+import { codeOf } from '../../../scenario/source.js';
 import type { ComparedDesign } from './designs.js';
 
 type Version = Pick<ComparedDesign, 'source' | 'loaded'>;
 
-const PACKAGES = 'node_modules/';
+const LISTED_MAX = 5;
 
-/** A file that only one version reads is left out, because the scenario or a module that names it has changed too. */
-export async function changedFiles(before: Version, after: Version): Promise<readonly string[]> {
-  const old = await contentsOf(before);
-  const changed = [...(await contentsOf(after))].filter(
-    ([path, text]) => old.has(path) && old.get(path) !== text,
-  );
-  return [...new Set(changed.map(([path]) => path.replace(/\?.*/, '')))];
+/**
+ * A file that only one version reads is left out, because the scenario or a module that names it has changed too.
+ *
+ * @param inRepository the changed files of the repository. Code can read any of them, or import it through a package.
+ */
+export function changedFiles(
+  before: Version,
+  after: Version,
+  inRepository: readonly string[],
+): readonly string[] {
+  const old = contentsOf(before);
+  const changed = [...contentsOf(after)].filter(([path, text]) => old.has(path) && old.get(path) !== text);
+  if (changed.length > 0 || codeOf(after.loaded.modelFiles).length === 0)
+    return [...new Set(changed.map(([path]) => path.replace(/\?.*/, '')))];
+  return inRepository.filter((path) => !/\.(ya?ml|md)$/i.test(path)).slice(0, LISTED_MAX);
 }
 
-async function contentsOf({ source, loaded }: Version): Promise<ReadonlyMap<string, string>> {
+/** Programs are left out, because their bundles depend on the place of the copy. */
+function contentsOf({ source, loaded }: Version): ReadonlyMap<string, string> {
   const contents = new Map(source.sources().slice(1));
-  for (const { path, url } of loaded.modelFiles.programs)
-    if (languageOf(fileURLToPath(url)) === 'javascript') contents.set(path, await codeOf(url));
+  for (const { path } of loaded.modelFiles.programs) contents.delete(path);
   return contents;
-}
-
-/** The bundle of a program, without the way from its folder to the packages, which differs in a copy. */
-async function codeOf(url: string): Promise<string> {
-  const { code, sources } = (await import('../../programs/bundle.js')).bundleOf(url);
-  const ways = new Set(sources.map((path) => path.slice(0, Math.max(0, path.indexOf(PACKAGES)))));
-  return [...ways]
-    .sort((a, b) => b.length - a.length)
-    .reduce((text, way) => text.replaceAll(way + PACKAGES, PACKAGES), code);
 }
