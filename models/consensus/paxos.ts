@@ -64,6 +64,7 @@ const withoutEngine = replicatedStore<Paxos>(
     bytes,
   },
   ({ role, ballot, highest }) => (role === 'leader' ? ballot : highest),
+  ({ votes }, slot) => votes[slot - 1]?.command,
 );
 
 export const paxos = withEngine(withoutEngine, recordsInCommand);

@@ -14,6 +14,7 @@ import { withMessageCost } from '../kit/message-cost.js';
 import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { measures } from '../kit/raft/types.js';
 import { connected, executed } from '../kit/store-demand.js';
+import { withStrandedWrites } from '../kit/stranded-writes.js';
 import { withMessageCount } from './message-count.js';
 import { countCheckpoint } from './pbft/execution.js';
 import { admit, onPrePrepare, onRequest, onVote, propose } from './pbft/normal.js';
@@ -30,6 +31,7 @@ import {
 } from './pbft/types.js';
 import { moveTo, onNewView, onTimeout, onViewChange } from './pbft/view-change.js';
 import { agreementMonitor } from './replica/store.js';
+import { decidedWrites } from './replica/writes.js';
 
 const protocol: Model<Pbft> = {
   name: 'consensus/pbft',
@@ -85,8 +87,10 @@ const protocol: Model<Pbft> = {
   },
 };
 
+const writes = decidedWrites(({ log }: State, slot) => log.get(slot)?.command);
+
 export const pbft = withCapacity(
-  withMessageCount(withMessageCost(protocol), ({ decided }) => decided.length),
+  withMessageCount(withMessageCost(withStrandedWrites(protocol, writes)), ({ decided }) => decided.length),
 );
 
 function start(ctx: Ctx): State {

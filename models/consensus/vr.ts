@@ -54,6 +54,7 @@ export const vr = replicatedStore<Vr>(
     bytes,
   },
   ({ view }) => view,
+  ({ log }, slot) => log[slot - 1],
 );
 
 function start(durable: Durable | undefined, ctx: Ctx): State {

@@ -54,6 +54,7 @@ const withoutEngine = replicatedStore<Zab>(
     bytes,
   },
   ({ acceptedEpoch }) => acceptedEpoch,
+  ({ history }, slot) => history[slot - 1]?.command,
   // The leader sends a proposal and a commit.
   { appends: 2, responses: 1 },
 );

@@ -36,6 +36,11 @@ export class LocalLog<LogRecord, Data> {
     private readonly checkpointEvery: () => number,
   ) {}
 
+  /** The index of the last record. */
+  get length(): number {
+    return this.applied + this.pending.length;
+  }
+
   recover(): void {
     const { ctx, machine } = this;
     const checkpoint = ctx.disk.read('checkpoint') as Checkpoint<LogRecord, Data> | undefined;
@@ -54,7 +59,7 @@ export class LocalLog<LogRecord, Data> {
     noteWritten(this.ctx, record);
     this.pending.push(record);
     this.commit.writes += 1;
-    return this.applied + this.pending.length;
+    return this.length;
   }
 
   receive(received: Message): void {

@@ -94,6 +94,12 @@ export class ReplicatedLog<Command, Saved = unknown> {
     return this.raft.term;
   }
 
+  /** The index of the last entry, committed or not. */
+  get length(): number {
+    const { snapshotIndex, entries } = this.raft.log;
+    return snapshotIndex + entries.length;
+  }
+
   /** The node to redirect to, if known. */
   get leader(): NodeId | undefined {
     return this.raft.leader;

@@ -13,14 +13,15 @@ import {
   type NodeId,
 } from '../../src/model/index.js';
 
+/** A `slot` names an acknowledged write, and is reused only if that write is lost. */
+type Slotted<Write> = Write & { readonly slot: number | string };
+
 export interface Writes<State, Write> {
-  /** The position up to which the member knows that writes are acknowledged. It never decreases until a crash. */
-  acknowledged(state: State): number;
   /**
-   * Returns the write at a 1-based position, or `undefined` for other entries. A `slot` is reused only if its write is
-   * lost.
+   * Follows a member from its start until its crash. The returned function is called after each step, and lists the writes that
+   * the member has learned to be acknowledged in that step.
    */
-  at(state: State, position: number): (Write & { readonly slot: number | string }) | undefined;
+  follow(state: State): () => readonly Slotted<Write>[];
   has(state: State, write: Write): boolean;
   /**
    * Whether the survivors continue without the stranded writes. If so, these count as lost even if the crashed members
@@ -29,34 +30,59 @@ export interface Writes<State, Write> {
   readonly continuesWithout: boolean;
 }
 
+/**
+ * Follows the writes of a log.
+ *
+ * @param acknowledged the position up to which the member knows that writes are acknowledged; it never decreases until a crash
+ * @param at returns the write at a 1-based position, or `undefined` for other entries
+ */
+export const inLog =
+  <State, Write>(
+    acknowledged: (state: State) => number,
+    at: (state: State, position: number) => Slotted<Write> | undefined,
+  ): Writes<State, Write>['follow'] =>
+  (state) => {
+    let position = acknowledged(state);
+    return () => {
+      const writes: Slotted<Write>[] = [];
+      for (const end = acknowledged(state); position < end;) {
+        const write = at(state, ++position);
+        if (write !== undefined) writes.push(write);
+      }
+      return writes;
+    };
+  };
+
 /** Adds the measures that `rpo` needs. They are recorded only if an expectation refers to one of them. */
 export function withStrandedWrites<T extends ModelTypes, Write>(
   store: Model<T>,
-  writes: Writes<T['state'], Write>,
+  writes: Writes<T['state'], Write> | ((group: MonitoredGroup<T>) => Writes<T['state'], Write>),
 ): Model<T> {
   return {
     ...store,
     measures: { ...store.measures, ...dataLossMeasures },
     monitor(group: MonitoredGroup<T>) {
-      const own = store.monitor!(group);
+      const own = store.monitor?.(group) ?? NO_RULES;
       const losses = group as unknown as Losses;
       return losses.isBounded('data-loss') || losses.isBounded('lost-writes')
-        ? watching(own, losses, writes)
+        ? watching(own, losses, typeof writes === 'function' ? writes(group) : writes)
         : own;
     },
   } as Model<T>;
 }
 
+const NO_RULES = { hasNoRules: true, after: () => undefined };
+
 type Losses = MonitoredGroup<ModelTypes & { measures: keyof typeof dataLossMeasures }>;
 
 function watching<T extends ModelTypes, Write>(
   own: Monitor<T>,
-  { measure }: Losses,
+  { measure, members }: Losses,
   writes: Writes<T['state'], Write>,
 ): Monitor<T> {
   const running = new Map<
     NodeId,
-    { readonly state: T['state']; readonly since: Instant; position: number }
+    { readonly state: T['state']; readonly since: Instant; acknowledged(): readonly Slotted<Write>[] }
   >();
   const crashes: { readonly state: T['state']; readonly at: Instant }[] = [];
   const kept = new Map<number | string, { readonly write: Write; readonly at: Instant }>();
@@ -77,14 +103,13 @@ function watching<T extends ModelTypes, Write>(
   /** Returns `undefined` if no member has survived. Members that restart together are not survivors. */
   function stranded(now: Instant): (number | string)[] | undefined {
     const survivors = [...running.values()].filter(({ since }) => since < now);
-    if (survivors.length === 0) return undefined;
-    return [...kept].flatMap(([slot, { write }]) =>
-      survivors.some(({ state }) => writes.has(state, write)) ? [] : slot,
-    );
+    return survivors.length === 0 ? undefined : lackedBy(survivors);
   }
-  function note(state: T['state'], position: number, now: Instant): void {
-    const write = writes.at(state, position);
-    if (write === undefined) return;
+  const lackedBy = (some: readonly { readonly state: T['state'] }[]) =>
+    [...kept].flatMap(([slot, { write }]) =>
+      some.some(({ state }) => writes.has(state, write)) ? [] : slot,
+    );
+  function note(state: T['state'], write: Slotted<Write>, now: Instant): void {
     const known = kept.get(write.slot);
     if (known !== undefined && writes.has(state, known.write)) return;
     if (known !== undefined) lose(write.slot, now);
@@ -94,13 +119,15 @@ function watching<T extends ModelTypes, Write>(
   return {
     ...own,
     after(node, state, now) {
-      const end = writes.acknowledged(state);
       const member = running.get(node);
       if (member === undefined) {
         // The check waits for the restart, because messages that were sent before the crash may still arrive.
         if (writes.continuesWithout) for (const slot of stranded(now) ?? []) lose(slot, now);
-        running.set(node, { state, since: now, position: end });
-      } else while (member.position < end) note(state, ++member.position, now);
+        running.set(node, { state, since: now, acknowledged: writes.follow(state) });
+        // Nobody else can bring these back, and later writes would hide that they are gone.
+        if (running.size === members.length)
+          for (const slot of lackedBy([...running.values()])) lose(slot, now);
+      } else for (const write of member.acknowledged()) note(state, write, now);
       return own.after(node, state, now);
     },
     crashed(node, now) {

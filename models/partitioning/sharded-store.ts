@@ -39,6 +39,7 @@ import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { replayResources } from '../kit/replay.js';
 import { withinGroup } from '../kit/rule.js';
 import { connected, copied, executed, replayed, written } from '../kit/store-demand.js';
+import { withStrandedWrites } from '../kit/stranded-writes.js';
 import { firstConfig, memberCount } from './sharded-store/assignment.js';
 import { detectFailures, onReport, sendConfig } from './sharded-store/coordinator.js';
 import { continueCopy, onPacked, onTook, sendCopyAgain } from './sharded-store/copying.js';
@@ -57,6 +58,7 @@ import { onChunk, onUnpacked } from './sharded-store/taking.js';
 import { admin, assumes, sometimes } from './sharded-store/testing.js';
 import { type Ctx, measures, RULES, type ShardedStore } from './sharded-store/types.js';
 import { onConfig, report } from './sharded-store/views.js';
+import { writes } from './sharded-store/writes.js';
 
 const EXCESS_SLOTS = 'slots of the fullest node beyond an even share';
 
@@ -155,7 +157,7 @@ const withoutEngine = withCapacityParams<ShardedStore>({
   monitor,
 });
 
-export const shardedStore = withEngine(withMessageCost(withoutEngine), recordsIn);
+export const shardedStore = withEngine(withMessageCost(withStrandedWrites(withoutEngine, writes)), recordsIn);
 
 function onTick(state: State, ctx: Ctx): void {
   ctx.setTimer({ kind: 'tick' }, ctx.params.heartbeat);

@@ -11,7 +11,7 @@
 
 import { demand, type NodeId, type NodeView } from '../../src/model/index.js';
 import { spendServiceTime, withCapacityParams } from '../kit/capacity.js';
-import { logSynced, syncLog } from '../kit/durable-log.js';
+import { epochAt, logSynced, syncLog } from '../kit/durable-log.js';
 import { itemsIn, withEngine } from '../kit/engine/store.js';
 import { fencedBy } from '../kit/fencing.js';
 import { entriesOf, machineEntries, OPERATIONS } from '../kit/key-value.js';
@@ -20,6 +20,7 @@ import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { replayResources } from '../kit/replay.js';
 import { reportReplication } from '../kit/replication-meter.js';
 import { connected, executed, replicated } from '../kit/store-demand.js';
+import { inLog, type Writes, withStrandedWrites } from '../kit/stranded-writes.js';
 import { acknowledge, onForward, onHave, settle } from './chain/links.js';
 import { dropSilent, onRenew, startMaster } from './chain/master.js';
 import { monitor } from './chain/monitor.js';
@@ -121,8 +122,19 @@ const withoutEngine = withCapacityParams<Chain>({
   monitor,
 });
 
+/** The committed writes, for `rpo`. */
+const writes: Writes<State, { readonly slot: number; readonly epoch: number }> = {
+  follow: inLog(
+    ({ committed }) => committed,
+    ({ log }, slot) =>
+      log[slot - 1]!.operation.f === 'read' ? undefined : { slot, epoch: log[slot - 1]!.epoch },
+  ),
+  has: (state, { slot, epoch }) => epochAt(state, slot) === epoch,
+  continuesWithout: false,
+};
+
 export const chain = withEngine(
-  withMessageCost(withoutEngine),
+  withMessageCost(withStrandedWrites(withoutEngine, writes)),
   ({ request }: { request: { items?: number } }) => itemsIn(request),
 );
 

@@ -20,6 +20,7 @@ import { MESSAGE_SIZE_EVENTS, rejectsSize } from '../kit/message-size.js';
 import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { replayResources } from '../kit/replay.js';
 import { withinGroup } from '../kit/rule.js';
+import { withStrandedWrites } from '../kit/stranded-writes.js';
 import { armExchange, onExchange, onLeaves, onTree } from './leaderless/anti-entropy.js';
 import { contents, entries } from './leaderless/contents.js';
 import { beginRead, onDigest, onFound, onRequest, onStored, onTimeout } from './leaderless/coordinator.js';
@@ -41,6 +42,7 @@ import {
   RULES,
   type State,
 } from './leaderless/types.js';
+import { writesOf } from './leaderless/writes.js';
 import { quorumSystem } from './quorums-trait.js';
 
 const withoutEngine = withCapacityParams<Leaderless>({
@@ -164,7 +166,7 @@ const withoutEngine = withCapacityParams<Leaderless>({
   monitor,
 });
 
-export const leaderless = withEngine(withMessageCost(withoutEngine), itemsIn);
+export const leaderless = withEngine(withMessageCost(withStrandedWrites(withoutEngine, writesOf)), itemsIn);
 
 /** Clears the events of the previous step, which the monitor has already read. */
 function forgetNotes(state: State): void {

@@ -16,7 +16,7 @@ import { withMessageCost } from '../kit/message-cost.js';
 import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { replayResources, reportBacklog } from '../kit/replay.js';
 import { connected, executed, replicated } from '../kit/store-demand.js';
-import { type Writes, withStrandedWrites } from '../kit/stranded-writes.js';
+import { inLog, type Writes, withStrandedWrites } from '../kit/stranded-writes.js';
 import type { Stamp } from './crdt/lww-register.js';
 import { onRequest } from './multi-leader/client.js';
 import { deliver } from './multi-leader/deliver.js';
@@ -129,8 +129,10 @@ const withoutEngine = (resolve: Resolve): Model<MultiLeader> =>
 
 /** The acknowledged writes, for `rpo`. A member acknowledges each of its own operations when it is on disk. */
 const writes: Writes<State, Stamp> = {
-  acknowledged: ({ durableSeen, self }) => seenOf(durableSeen, self),
-  at: ({ byOrigin, self }, number) => ({ ...byOrigin[self]![number - 1]!.stamp, slot: `${self}/${number}` }),
+  follow: inLog(
+    ({ durableSeen, self }) => seenOf(durableSeen, self),
+    ({ byOrigin, self }, number) => ({ ...byOrigin[self]![number - 1]!.stamp, slot: `${self}/${number}` }),
+  ),
   has: ({ byOrigin }, { origin, number, time }) => byOrigin[origin]![number - 1]?.stamp.time === time,
   continuesWithout: true,
 };

@@ -25,6 +25,7 @@ import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { logHandlers, ReplicatedLog, type StateMachine } from '../kit/replicated-log.js';
 import { withinGroup } from '../kit/rule.js';
 import { connected, transacted } from '../kit/store-demand.js';
+import { withStrandedWrites } from '../kit/stranded-writes.js';
 import { apply, copyOf, type Data, emptyData, type LogRecord } from '../kit/transactions/data.js';
 import { continueWork, engineHandlers, logged, newLeader, resign } from '../kit/transactions/leader.js';
 import { conditionsOf, levelOf, measures } from '../kit/transactions/params.js';
@@ -35,6 +36,7 @@ import type { Leader, Transaction } from '../kit/transactions/types.js';
 import { monitor } from './store/monitor.js';
 import { params } from './store/params.js';
 import type { Ctx, State, Store } from './store/types.js';
+import { writes } from './store/writes.js';
 
 /** Interval at which a leader announces itself, so that all nodes can redirect clients to it. */
 const ADVERTISE_EVERY = SECOND;
@@ -146,7 +148,7 @@ const withoutCost: Model<Store> = {
   monitor,
 };
 
-export const store = withMessageCost(withoutCost);
+export const store = withMessageCost(withStrandedWrites(withoutCost, writes));
 
 const coordinates = ({ shard, shards, leader }: State, { key }: Request): boolean =>
   leader !== undefined && shardOfKey(key, shards) === shard;

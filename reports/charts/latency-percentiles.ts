@@ -36,7 +36,7 @@ export const latencyPercentiles: Chart = {
 };
 
 /** The reciprocal of 1 - q: 2 at p50, 100 at p99. */
-const oneIn = (quantile: number): number => tidy(1 / (1 - quantile));
+export const oneIn = (quantile: number): number => tidy(1 / (1 - quantile));
 
 /** Cuts off the percentiles below the median, unless hardly anything would remain. */
 function fromMedian(curve: Curve): Curve {
@@ -113,7 +113,7 @@ function spec(data: ReportData): Spec {
 }
 
 /** Ticks at p50, p90, p99, … as far as the data goes. */
-function nines(values: readonly number[]): Spec {
+export function nines(values: readonly number[]): Spec {
   const all = [...new Set(values)].sort((a, b) => a - b);
   const usual = NINES.filter((value) => value >= all[0]! && value <= all.at(-1)!);
   return {

@@ -55,7 +55,7 @@ export interface DesignParts {
   readonly assumptions: readonly Assumption[];
 }
 
-const asBlock = (each: Remark): Block => ({
+export const asBlock = (each: Remark): Block => ({
   kind: 'remark',
   role: 'finding',
   ...each,
@@ -79,7 +79,7 @@ function guardTexts({ run, limit, failureModes }: DesignResult): string[] {
   return parts.slice(0, 1).map(({ why }) => `Runs ${why}, so these parts are incomplete: ${names}.`);
 }
 
-const missingTexts = ({ missing }: DesignResult): string[] =>
+export const missingTexts = ({ missing }: Pick<DesignResult, 'missing'>): string[] =>
   missing.length === 0
     ? []
     : [`The command had not finished when this was written. These parts are missing: ${missing.join('; ')}.`];

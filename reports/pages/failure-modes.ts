@@ -17,7 +17,7 @@ type Design = Pick<DesignResult, 'failureModes' | 'objectives' | 'run'>;
 export const harmfulOf = ({ failureModes }: Design): FailureMode[] =>
   failureModes.filter(({ isHarmless, isIdle }) => !isHarmless && !isIdle);
 
-export const wordsOf = ({ objectives }: Design, text: string): string =>
+export const wordsOf = ({ objectives }: Pick<Design, 'objectives'>, text: string): string =>
   objectives.find((each) => each.text === text)?.words ?? text;
 
 const NONE = measuredCell(undefined);

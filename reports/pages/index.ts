@@ -7,6 +7,7 @@
 import type { Assumption } from '../../src/analysis/results/assumption.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { DesignResult } from '../../src/analysis/results/design.js';
+import type { OptionsResult } from '../../src/analysis/results/options.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { calibrationCharts } from '../charts/calibration.js';
@@ -24,6 +25,7 @@ import {
 } from '../charts/index.js';
 import { boundedDurations } from '../charts/measures.js';
 import { missRatioCharts } from '../charts/miss-ratio.js';
+import { optionCharts } from '../charts/options.js';
 import type { Variant } from '../charts/system/text.js';
 import { systemCharts } from '../charts/system.js';
 import type { Source } from '../charts/text.js';
@@ -37,6 +39,7 @@ import { writeChapters } from './document.js';
 import { writeHtml } from './html-report.js';
 import { composeHunt } from './hunt-page.js';
 import { writeMarkdown } from './markdown-report.js';
+import { optionChapters } from './options.js';
 import type { ResultPage } from './overview.js';
 import { type Block, type ChartBlock, type Drawn, leadingBlocks } from './page.js';
 import { printable } from './printable.js';
@@ -191,6 +194,20 @@ export async function renderDesign(
   ];
   const chapters = designChapters(design, { charts, assumptions: options.assumptions ?? [] });
   return { files: new Map([...files, ...writeChapters(design.scenario, chapters)]), unknownCharts: [] };
+}
+
+/** The document that compares the options of a file. */
+export async function renderOptions(result: OptionsResult, options: ReportOptions): Promise<Report> {
+  const files: Files = new Map();
+  const data = printableData(result);
+  const charts = await draw(
+    data,
+    { drawn: optionCharts.filter(({ applies }) => applies(data)) },
+    options,
+    files,
+  );
+  const chapters = optionChapters(data, { charts, assumptions: options.assumptions ?? [] });
+  return { files: new Map([...files, ...writeChapters(data.scenario, chapters)]), unknownCharts: [] };
 }
 
 /** The last chart of each name. A command writes its report again when it adds to the result, with few changes. */

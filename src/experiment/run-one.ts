@@ -18,6 +18,7 @@ import { phasesOf } from './explain/phases.js';
 import { type CaseOutcome, runCase } from './hunt/case.js';
 import { generateScenario } from './hunt/generate.js';
 import { disturbanceOf } from './run/disturbance.js';
+import { faultSharesOf } from './run/fault-shares.js';
 import { impactOf, restoredAt } from './run/impact.js';
 import type { FinishedRun, PilotRun, Point, RunOptions } from './run/job.js';
 import { simulateOrContinue } from './run/open-runs.js';
@@ -112,6 +113,8 @@ export function evaluateRecord(
         record,
         options,
       ),
+      ...(scenario.plan?.hasFaultShares &&
+        record.stopped === undefined && { faultShares: faultSharesOf(scenario, record) }),
       ...(record.duringOutages && {
         duringOutages: record.duringOutages.map((each, i) =>
           summarise(outagesOf(scenario)[i]!.scenario, each, linearizableIn(models)),

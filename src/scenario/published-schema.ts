@@ -16,6 +16,7 @@ import { determinismResult } from '../analysis/results/determinism.js';
 import { estimateResult } from '../analysis/results/estimate.js';
 import { huntResult } from '../analysis/results/hunt.js';
 import { limitResult } from '../analysis/results/limit.js';
+import { optionsResult } from '../analysis/results/options.js';
 import { huntReason, huntReasons, reason, reasons } from '../analysis/results/reason.js';
 import { result } from '../analysis/results/result.js';
 import { steadiness } from '../analysis/results/steadiness.js';
@@ -56,6 +57,7 @@ const RESULTS: Readonly<Record<string, z.ZodType>> = {
   cheapest: cheapestResult,
   capacity: limitResult, // the name `limit` is taken by the call policy key
   design: designResult,
+  options: optionsResult,
   hunt: huntResult,
   theory: theoryResult,
   determinism: determinismResult,

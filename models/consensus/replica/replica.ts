@@ -114,7 +114,7 @@ function lastReplayed(state: Replica, replay: Replay, ctx: Ctx): number {
   return replayUpTo(replay, state.decided.length, (slot) => !isOwn(slot) && isWrite(state, slot), ctx);
 }
 
-export function isWrite({ decided }: Replica, slot: number): boolean {
+export function isWrite({ decided }: Pick<Replica, 'decided'>, slot: number): boolean {
   const command = decided[slot - 1]!;
   return command.kind === 'operation' && command.f !== 'read';
 }

@@ -23,8 +23,10 @@ import { measureElections } from '../../kit/raft/monitor/measures.js';
 import { measures } from '../../kit/raft/types.js';
 import { withReplay } from '../../kit/replayed-log.js';
 import { type Exchange, heartbeats, leaderDemand } from '../../kit/store-demand.js';
+import { withStrandedWrites } from '../../kit/stranded-writes.js';
 import { withMessageCount } from '../message-count.js';
 import { applyDecided, type Command, isSameCommand, isWrite, type Replica } from './replica.js';
+import { decidedWrites } from './writes.js';
 
 /** What all these protocols leave out. */
 export const LEAVES_OUT =
@@ -34,11 +36,13 @@ export const LEAVES_OUT =
 
 /**
  * @param term the ballot, view or epoch of a node
+ * @param accepted the command that a node holds for a slot
  * @param exchange the messages for one entry between the leader and each follower
  */
 export function replicatedStore<T extends Monitored & { readonly state: Replica }>(
   protocol: Model<T>,
   term: (state: T['state']) => number,
+  accepted: (state: T['state'], slot: number) => Command | undefined,
   exchange: Exchange = { appends: 1, responses: 1 },
 ): Model<T> {
   const store = {
@@ -66,7 +70,7 @@ export function replicatedStore<T extends Monitored & { readonly state: Replica 
     },
     ...protocol,
   } as Model<T>;
-  const replicated = withReplay(store, {
+  const replicated = withReplay(withStrandedWrites(store, decidedWrites(accepted)), {
     apply: applyDecided,
     term,
     inherited: ({ role, inherited }) => (role === 'leader' ? inherited : undefined),

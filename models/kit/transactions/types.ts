@@ -60,7 +60,10 @@ export type Sent<Kind extends Protocol['kind'] = Protocol['kind']> = Readonly<
   Extract<Protocol, { kind: Kind }>
 > & { readonly from?: NodeId };
 
-export type Log = Pick<ReplicatedLog<LogRecord>, 'term' | 'leader' | 'propose' | 'receive' | 'flush'>;
+export type Log = Pick<
+  ReplicatedLog<LogRecord>,
+  'term' | 'leader' | 'length' | 'propose' | 'receive' | 'flush'
+>;
 
 /** A search for a deadlock, started by transaction `id`, which waits at `shard`. */
 export interface Probe {

@@ -18,7 +18,7 @@ import { limitResult } from './limit.js';
 import { result } from './result.js';
 import { variant } from './study.js';
 
-const estimate = (description: string) =>
+export const estimate = (description: string) =>
   record(description, {
     value: numberOrNull('The mean over the runs, or null if a run has no finite value.'),
     ciLow: numberOrNull('Lower end of the 95 % confidence interval.'),
@@ -63,20 +63,22 @@ const failureMode = record(
   },
 );
 
+export const objectives = list(
+  'The expectations in words.',
+  record('An expectation.', {
+    text: text('The expectation as written.'),
+    words: text('What it requires.'),
+    subject: text('The metric that it bounds, or the property that it checks.'),
+    series: text(
+      'The name of the recorded series that it bounds, if that differs from the metric.',
+    ).exactOptional(),
+  }),
+);
+
 export const designResult = record('Output of foretell report for a scenario file.', {
   kind: oneOf('The kind of result.', ['design']),
   ...provenance,
-  objectives: list(
-    'The expectations in words.',
-    record('An expectation.', {
-      text: text('The expectation as written.'),
-      words: text('What it requires.'),
-      subject: text('The metric that it bounds, or the property that it checks.'),
-      series: text(
-        'The name of the recorded series that it bounds, if that differs from the metric.',
-      ).exactOptional(),
-    }),
-  ),
+  objectives,
   run: result,
   limit: limitResult.exactOptional(),
   failureModes: list('The failure modes, the most harmful first.', failureMode),
@@ -91,3 +93,4 @@ export const designResult = record('Output of foretell report for a scenario fil
 
 export type DesignResult = TypeOf<typeof designResult>;
 export type FailureMode = TypeOf<typeof failureMode>;
+export type RunMean = FailureMode['errors'];

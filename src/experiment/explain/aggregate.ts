@@ -84,6 +84,8 @@ export interface Aggregate {
   result(): Result;
   /** Combines the result, its chart data and the details of one run into the data of a report. */
   report(result: Result, detail: RunDetail): ReportData;
+  /** Returns the latency by percentile, over the runs so far. */
+  latencyPercentiles(): ReportData['latencyPercentiles'];
   /** Returns the rate of each outcome per time window, averaged over the runs so far. */
   throughput(): ReturnType<typeof throughputOverTime>;
   /** Returns load, group sizes and service level over time. */
@@ -120,6 +122,7 @@ export function createAggregate(
       evaluations.push(evaluationsOf(scenario, run));
       for (const [name, data] of run.collected) pushTo(collected, name, data);
     },
+    latencyPercentiles: () => chartsOf(scenario, statistics.estimates(), merged, theory).latencyPercentiles,
     throughput: () => throughputOverTime(scenario, merged),
     sizeCourse: (of) => sizes.course(merged, of),
     datasets: (wanted) =>

@@ -28,6 +28,8 @@ export interface RunPlan {
   readonly outage?: Period;
   /** Set if each run measures what its only fault does, for the table of failure modes. */
   readonly hasImpact?: true;
+  /** Set if each run measures the availability during each of its faults, for the table of options. */
+  readonly hasFaultShares?: true;
   /** Further borders for the cells of the record. */
   readonly cuts?: readonly Instant[];
   /** The runs that these runs continue; see `earlier-runs.ts`. */

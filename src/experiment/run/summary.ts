@@ -21,6 +21,7 @@ import { unreached } from '../../scenario/expectations/unreached.js';
 import { datasetsIn } from '../../scenario/family.js';
 import type { Episodes } from './episodes.js';
 import { type FactUse, useOfFact } from './fact-use.js';
+import type { FaultShare } from './fault-shares.js';
 import type { Impact } from './impact.js';
 import { endOfPlans } from './model-plans.js';
 import { recoveryOf } from './outage.js';
@@ -67,6 +68,7 @@ export interface RunSummary
   /** The same run, measured only in each outage. */
   readonly duringOutages?: readonly RunSummary[];
   readonly impact?: Impact;
+  readonly faultShares?: readonly FaultShare[];
   readonly episodes?: Episodes;
   readonly splitting?: Splitting;
   /** What each entry of the scenario's `unstated` did. */

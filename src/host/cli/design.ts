@@ -4,40 +4,27 @@ import { designSummary, designSummarySoFar } from '../../../reports/pages/design
 import type { DesignResult } from '../../analysis/results/design.js';
 import { loadOf } from '../../experiment/run/load.js';
 import type { Runner } from '../../experiment/run/runs.js';
-import { flagsText } from '../../experiment/run/seeds.js';
 import { type Concluded, runScenario } from '../../experiment/run-scenario.js';
 import { objectivesOf } from '../../experiment/search/failure-modes/list.js';
 import { runFailureModes } from '../../experiment/search/failure-modes/run.js';
 import type { Limited } from '../../experiment/search/limit/run.js';
+import { optionsOf } from '../../experiment/search/options/list.js';
 import { SEEDS } from '../../experiment/verdict/constants.js';
-import type { SeedOptions } from '../../experiment/verdict/until-ci.js';
-import { quoted } from '../../kernel/text.js';
 import { assumptionsOf } from '../../scenario/assumptions.js';
-import { boundedBy } from '../../scenario/expectations/bounded.js';
-import type { Expectation } from '../../scenario/expectations/index.js';
-import { inWords, subjectInWords } from '../../scenario/expectations/words.js';
 import type { Override } from '../../scenario/settings.js';
 import type { LoadedScenario, ScenarioFile } from '../../scenario/source.js';
 import { faultList } from '../../sim/faults/index.js';
 import { openScenario } from '../files/scenario-file.js';
 import { planLimit } from './commands/limit.js';
+import { type DesignOptions, objectiveOf, rerunOf } from './document.js';
 import { EXIT } from './exit.js';
+import { reportOptions } from './options-document.js';
 import { createOutput, type Version } from './output.js';
 import { takeDocumentFolder } from './result-folders.js';
-import { type OutputOptions, RESULT_FILE, withReport } from './results.js';
-import { exitUnlessInterrupted, type RunnerOptions, withRunner } from './runner.js';
+import { RESULT_FILE, withReport } from './results.js';
+import { exitUnlessInterrupted, withRunner } from './runner.js';
 import { settingsOf } from './settings.js';
 import { LIMIT_DEFAULTS } from './shared-options.js';
-
-export interface DesignOptions
-  extends RunnerOptions,
-    Pick<OutputOptions, 'out' | 'json' | 'verbose' | 'png'>,
-    Pick<SeedOptions, 'seed' | 'runs'> {
-  readonly title?: string;
-  readonly set?: readonly string[];
-  readonly advice: boolean;
-  readonly force?: boolean;
-}
 
 type Parts = Pick<DesignResult, 'limit' | 'failureModes' | 'missedAnyway' | 'missing'>;
 type Capacity = Pick<Parts, 'limit' | 'missing'>;
@@ -49,6 +36,8 @@ export async function reportDesign(file: string, options: DesignOptions): Promis
   const { out } = options;
   const source = openScenario(file);
   const settings = settingsOf(options.set);
+  const choice = await optionsOf(source, settings);
+  if (choice.length > 0) return reportOptions(source, choice, options);
   const loaded = await source.load(settings);
   using place = takeDocumentFolder(options, [RESULT_FILE]);
   const output = createOutput(options);
@@ -119,13 +108,7 @@ function designOf(
   parts: Parts,
   options: DesignOptions,
 ): DesignResult {
-  const { seed, runs, set = [] } = options;
   const { scenario, question, version, seeds } = run;
-  const flags = [
-    seed && ` --seed ${quoted(seed)}`,
-    runs && ` --runs ${runs}`,
-    flagsText({ ...options, settings: set }),
-  ];
   return {
     kind: 'design',
     scenario: options.title ?? scenario,
@@ -135,7 +118,7 @@ function designOf(
     objectives,
     run,
     ...parts,
-    rerun: `foretell report ${quoted(file)}${flags.join('')}`,
+    rerun: rerunOf(file, options),
     files: {},
   };
 }
@@ -144,16 +127,6 @@ function objectivesIn(source: ScenarioFile, { scenario }: LoadedScenario, settin
   const texts = new Set([...scenario.expect.map(({ text }) => text), ...objectivesOf(scenario)]);
   const all = { path: 'expect', value: JSON.stringify([...texts]) };
   return source.loadAgain([...settings, all]).scenario.expect.map(objectiveOf);
-}
-
-function objectiveOf(expectation: Expectation): DesignResult['objectives'][number] {
-  const series = boundedBy(expectation)?.series?.name;
-  return {
-    text: expectation.text,
-    words: inWords(expectation),
-    subject: subjectInWords(expectation),
-    ...(series && { series }),
-  };
 }
 
 /** The document states the capacity of the intact design. `foretell limit` would repeat all episodes at every load. */

@@ -55,6 +55,8 @@ export interface FoundLimit extends Limited {
 export type LimitRequest = Omit<Sizing, 'axis'> & {
   readonly axis: Axis | undefined;
   readonly request: StabilityRequest;
+  /** The loads of the curve. By default, they go from a light load to an overload. */
+  readonly loadsOf?: (result: LimitResult) => number[];
 };
 
 const CUT_SHORT =
@@ -68,7 +70,7 @@ const IDLE = 0.05;
  * UsageError} if there is no load to vary.
  */
 export async function runLimit(search: LimitRequest, runner: Runner): Promise<FoundLimit | undefined> {
-  const { source } = search;
+  const { source, isFollowUp, loadsOf = loadsAround } = search;
   const base = await source.load(search.fixed);
   const { scenario } = base;
   const load = loadOf(scenario);
@@ -76,7 +78,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Fo
   const ofLoad = search.axis === undefined && load !== undefined;
   const fixed = [...search.fixed, ...underLoad(search, scenario)];
   const request = { ...search.request, ...(!search.axis && { goal: 'largest' as const }) };
-  const sizing = { source, fixed, axis, request };
+  const sizing = { source, fixed, axis, request, ...(isFollowUp && { isFollowUp }) };
   const sized = await runSizing({ ...sizing, command: 'limit', ...(ofLoad && { isEndless }) }, runner);
   if (sized === undefined) return undefined;
   const { chosen, result: found } = sized;
@@ -103,7 +105,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Fo
   const measureCurve = curveAt(
     sizing,
     sized,
-    ofLoad ? loadsAround(result) : valuesAround(axis, sized),
+    ofLoad ? loadsOf(result) : valuesAround(axis, sized),
     result.load?.stated,
   );
   const limited = {

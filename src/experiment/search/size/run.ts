@@ -76,7 +76,7 @@ export interface Sizing extends Pick<SizingOptions, 'isEndless'> {
   readonly request: SizingRequest;
   /** The command that repeats the search. The default is `size`. */
   readonly command?: 'size' | 'limit';
-  /** Set for a further search after the main one. Its values are not in the result, so an interrupt does not count them. */
+  /** Set for a search that only adds to the main answer. It takes unstated facts as they are, and an interrupt does not count its values. */
   readonly isFollowUp?: true;
 }
 

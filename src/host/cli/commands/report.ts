@@ -10,7 +10,7 @@ import { ifMistake } from '../../../scenario/source.js';
 import { BYTES_MAX, readText } from '../../files/read.js';
 import { openScenario } from '../../files/scenario-file.js';
 import { printText } from '../../files/terminal.js';
-import type { DesignOptions } from '../design.js';
+import type { DesignOptions } from '../document.js';
 import { EXIT, UsageError } from '../exit.js';
 import { takeDocumentFolder } from '../result-folders.js';
 import { RESULT_FILE, versionOf } from '../results.js';
