@@ -1,9 +1,8 @@
 /** The sentences about the options of a file: which meet the objectives, and where they differ. */
 
-import { formatCount, formatNumber, trimZeros } from '../src/analysis/format.js';
+import { formatCount, formatNumber, formatRatio, trimZeros } from '../src/analysis/format.js';
 import type { Latency, Limit, OptionResult, OptionsResult } from '../src/analysis/results/options.js';
 import { listed } from '../src/kernel/text.js';
-import { metricText } from './pages/metric-cells.js';
 import { brief, capital, counted, number, quantileName, quantity } from './charts/text.js';
 
 export const isChecked = <Entry extends object>(
@@ -166,7 +165,7 @@ export function differencesOf(result: OptionsResult): { readonly label: string; 
         entriesOf(result, (option) => availabilityIn(option, fault)),
         'higher',
         `availability during ${fault}`,
-        (value) => metricText(value, 'ratio'),
+        formatRatio,
       ),
     ]),
     [

@@ -2,8 +2,9 @@
 
 import { formatCount, roughTime } from '../../src/analysis/format.js';
 import type { Assumption } from '../../src/analysis/results/assumption.js';
-import type { DesignResult } from '../../src/analysis/results/design.js';
+import type { DesignResult, FailureMode } from '../../src/analysis/results/design.js';
 import { budgetText, periodNoun } from '../../src/analysis/results/error-budget.js';
+import { mostHarmfulOf } from '../../src/analysis/results/harm.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import { type TrialResult, triggerText } from '../../src/analysis/results/stability.js';
 import { greatest } from '../../src/kernel/collect.js';
@@ -29,6 +30,10 @@ import {
   failureFindings,
   failureTable,
   harmfulOf,
+  otherFailuresText,
+  ROWS_SHOWN,
+  screeningTexts,
+  usualLengthOf,
   wordsOf,
   worstFailureText,
 } from './failure-modes.js';
@@ -90,6 +95,7 @@ export function designChapters(design: DesignResult, { charts, assumptions }: De
   const isTooShort = run.steadiness.kind === 'too short' && chart('latency-percentiles').length === 0;
 
   const budget = leadBudget(run);
+  const leading = leadingOf(design);
   const chapters: Chapter[] = [
     {
       heading: 'Summary',
@@ -127,6 +133,16 @@ export function designChapters(design: DesignResult, { charts, assumptions }: De
       isAppendix: true,
       blocks: [
         ...titled('The design over time', chart('dashboard')),
+        ...titled(
+          'Further harmful failures',
+          capped(
+            failureTable(
+              harmfulOf(design).filter((mode) => !leading.includes(mode)),
+              design,
+            ),
+            Infinity,
+          ),
+        ),
         ...titled(
           'Harmless failures',
           capped(
@@ -178,7 +194,7 @@ function summaryPage(
   [verdict, ...findings]: readonly Remark[],
   isFinal: boolean,
 ): Page {
-  const harmful = harmfulOf(design);
+  const harmful = leadingOf(design);
   const overview = {
     ...design,
     topic: design.question,
@@ -211,6 +227,7 @@ const summaryOf = (design: DesignResult): Remark[] => [
   ...fragilityOf(design),
   ...ninesOf(design.run),
   remark('Worst failure', worstFailureText(design)),
+  ...[otherFailuresText(design) ?? []].flat().map((text) => remark('Other failures', text)),
   costRemarks(design.run)[0] ?? remark('Cost', 'Unknown, because the design states no prices'),
 ];
 
@@ -323,13 +340,25 @@ function recoveryBlocks(limit: LimitResult): Block[] {
   ];
 }
 
+/** The rows of the chapter, which include those that the summary names. */
+function leadingOf(design: DesignResult): FailureMode[] {
+  const harmful = harmfulOf(design);
+  const leading = [...new Set([...mostHarmfulOf(harmful), ...harmful])].slice(0, ROWS_SHOWN);
+  return harmful.filter((mode) => leading.includes(mode));
+}
+
 function failureBlocks(design: DesignResult): Block[] {
-  const usual = Math.min(...design.failureModes.map(({ length_s }) => length_s));
+  const usual = usualLengthOf(design);
+  const harmful = harmfulOf(design);
   return [
     paragraph(
       `Each failure was simulated alone at the planned load, and lasts ${timeText(usual)} unless its row says otherwise. A lost node refuses connections, and a slow node takes ten times as long. An unreachable group and a lost zone are silent, and their TCP connections resume only at their next retransmission, which can take as long again. Errors and latency are those of the requests during the failure, and the latency covers only successes. The objectives count a failed request as too slow, and apply until the recovery. The time until the SLO is back counts from the start of the failure. ${design.failureModes.some(({ goodput }) => goodput) ? 'The work done is relative to the usual rate, and is shown if it is below 75 %. ' : ''}Parentheses give 95 % confidence intervals.`,
     ),
-    ...capped(failureTable(harmfulOf(design), design), Infinity),
+    ...[screeningTexts(design).join(' ')].filter(Boolean).map((text) => paragraph(text)),
+    ...capped(failureTable(leadingOf(design), design), Infinity),
+    ...(harmful.length > ROWS_SHOWN
+      ? [note(`The appendix has the other ${formatCount(harmful.length - ROWS_SHOWN, 'harmful failure')}.`)]
+      : []),
     ...failureFindings(design).map(asBlock),
     note(
       'A part is a single point of failure or a hard dependency if the SLO stays missed without it, or if most work stops.',

@@ -2,6 +2,7 @@
 
 import { formatCount, formatShare, trimZeros } from '../../src/analysis/format.js';
 import type { DesignResult, FailureMode } from '../../src/analysis/results/design.js';
+import { mostHarmfulOf } from '../../src/analysis/results/harm.js';
 import { formatNumber } from '../../src/kernel/format.js';
 import { listed } from '../../src/kernel/text.js';
 import { capital, joinedRange } from '../charts/text.js';
@@ -42,7 +43,9 @@ function missedText({ verdict, reasons, followUp }: FailureMode, { objectives }:
     .join(', ');
 }
 
-function recoveryCell({ recovery_s }: FailureMode): Cell {
+function recoveryCell({ recovery_s, noRecoveryIn_s, atLightLoad }: FailureMode): Cell {
+  if (noRecoveryIn_s) return { text: `not seen in ${roughly(noRecoveryIn_s)}` };
+  if (atLightLoad) return { text: 'not simulated', brief: '?' };
   if (recovery_s === undefined) return NONE;
   const { value, ciLow, ciHigh } = recovery_s;
   if (value === null) return { text: 'not in the run' };
@@ -87,8 +90,30 @@ function objectiveColumns({ objectives, failureModes, run }: Design): StudyColum
 
 const isOutage = ({ errors }: FailureMode): boolean => errors.value! > 0.99;
 
+/** How long a fault lasts, unless it waits for a failover or was shortened. */
+export const usualLengthOf = ({ failureModes }: Design): number =>
+  Math.min(...failureModes.map((mode) => (mode.atLightLoad ?? mode).length_s));
+
+function errorsCell(mode: FailureMode): Cell {
+  const { errors, atLightLoad: light } = mode;
+  // A reader takes a share such as 99.995 % for an availability.
+  const cell = isOutage(mode)
+    ? { text: formatShare(errors.value!) }
+    : estimateCell({ ...errors, unit: 'ratio' });
+  return light && light.errors > (errors.value ?? 0) + LIGHT_ERRORS_APART
+    ? {
+        ...cell,
+        brief: cell.text,
+        small: `${formatShare(light.errors)} in ${timeText(light.length_s)} at ${light.load}/s`,
+      }
+    : cell;
+}
+
+/** The errors at a light load are shown if they exceed those of a shortened fault by this much. */
+const LIGHT_ERRORS_APART = 0.02;
+
 export function failureTable(modes: readonly FailureMode[], design: Design): Table {
-  const usual = Math.min(...design.failureModes.map(({ length_s }) => length_s));
+  const usual = usualLengthOf(design);
   const hasSeveralClients = new Set(design.failureModes.map(({ client }) => client)).size > 1;
 
   const columns: StudyColumn<FailureMode>[] = [
@@ -100,12 +125,7 @@ export function failureTable(modes: readonly FailureMode[], design: Design): Tab
     ...(hasSeveralClients
       ? [{ head: left('Worst hit', 2), cellOf: ({ client = '' }: FailureMode) => client }]
       : []),
-    {
-      head: right('Errors', 9),
-      // A reader takes a share such as 99.995 % for an availability.
-      cellOf: (mode) =>
-        isOutage(mode) ? formatShare(mode.errors.value!) : estimateCell({ ...mode.errors, unit: 'ratio' }),
-    },
+    { head: right('Errors', 9), cellOf: errorsCell },
     { head: left('Main error', 1), cellOf: ({ error }) => error ?? NONE },
     {
       head: right('p99 latency', 6, { brief: 'p99' }),
@@ -135,7 +155,7 @@ export function failureTable(modes: readonly FailureMode[], design: Design): Tab
       head: left('SLO', 9),
       cellOf: (mode) =>
         verdictCell(mode.verdict, {
-          text: HELD[mode.verdict],
+          text: `${HELD[mode.verdict]}${mode.isScreened ? ' in one run' : ''}`,
           brief: HELD[mode.verdict],
           ...(mode.verdict !== 'pass' && { small: missedText(mode, design) }),
         }),
@@ -149,8 +169,10 @@ export function failureTable(modes: readonly FailureMode[], design: Design): Tab
 }
 
 /** The share of errors tells an outage from a lack of capacity. */
-function partText({ kind, of, node, errors }: FailureMode): string {
+function partText({ kind, of, node, errors, atLightLoad }: FailureMode): string {
   const part = kind === 'zone lost' ? `zone ${of}` : kind === 'node lost' ? `${node} of ${of}` : of;
+  // Requests may only have waited out a shortened fault.
+  if (atLightLoad && atLightLoad.errors > (errors.value ?? 0) + LIGHT_ERRORS_APART) return part;
   return errors.value
     ? `${part} (${trimZeros(formatNumber(100 * errors.value, 2))} % errors)`
     : errors.value === 0
@@ -181,7 +203,11 @@ export function failureFindings(design: DesignResult): Remark[] {
     remark('Hard dependencies', critical('group unreachable')),
     folded(
       'Harmless',
-      failureModes.filter(({ isHarmless }) => isHarmless),
+      failureModes.filter(({ isHarmless, isScreened }) => isHarmless && !isScreened),
+    ),
+    folded(
+      'No harm in one run',
+      failureModes.filter(({ isHarmless, isScreened }) => isHarmless && isScreened),
     ),
     folded(
       'No effect in the model',
@@ -192,13 +218,7 @@ export function failureFindings(design: DesignResult): Remark[] {
 
 export function worstFailureText(design: DesignResult): string {
   const harmful = harmfulOf(design);
-  // Every design is down while its entry point is unreachable, so such a row leads only if it does lasting damage.
-  const worst =
-    harmful.find(
-      ({ kind, verdict, lostWrites, recovery_s }) =>
-        verdict === 'fail' &&
-        (kind !== 'group unreachable' || lostWrites?.value || recovery_s?.value === null),
-    ) ?? harmful[0];
+  const worst = mostHarmfulOf(harmful)[0] ?? harmful[0];
   const { missedAnyway = [] } = design;
   const isNew = ({ text, verdict }: FailureMode['expectations'][number]) =>
     verdict === 'fail' && !missedAnyway.includes(text);
@@ -210,7 +230,7 @@ export function worstFailureText(design: DesignResult): string {
   if (worst === undefined)
     return length === 0
       ? 'Not measured'
-      : `None of the ${formatCount(length, 'simulated failure')} does harm`;
+      : `None of the ${formatCount(length, 'simulated failure')} does harm${design.failureModes.some(({ isScreened }) => isScreened) ? ' in its runs' : ''}`;
   const { text, length_s, errors, client, goodput, lostWrites, recovery_s, expectations } = worst;
   const missed = expectations.find(isNew);
   const effects = [
@@ -233,7 +253,43 @@ export function worstFailureText(design: DesignResult): string {
     missedAnyway.length > 0 && expectations.every((each) => missedAnyway.includes(each.text))
       ? 'The SLO is missed even without a failure'
       : `${capital(slo)} is missed in ${missing} of ${formatCount(length, 'simulated failure')}${others}`;
-  return `If ${subject} for ${timeText(length_s)}, ${listed(effects) || `the SLO is ${HELD[worst.verdict]}`}. ${count}`;
+  return `If ${subject} for ${timeText(length_s)}, ${listed(effects) || `the SLO is ${HELD[worst.verdict]}`}${worst.isScreened ? ' (in one run)' : ''}. ${count}`;
+}
+
+/** A table with more rows than this needs a summary, and leaves the rest to the appendix. */
+export const ROWS_SHOWN = 12;
+
+/** Names the next failures after the worst one, and counts the critical parts, if the table is too long to read. */
+export function otherFailuresText(design: DesignResult): string | undefined {
+  const harmful = harmfulOf(design);
+  if (harmful.length <= ROWS_SHOWN) return undefined;
+  const next = mostHarmfulOf(harmful)
+    .slice(1)
+    .map(({ text, errors }) =>
+      errors.value ? `${text} (${metricText(errors.value, 'ratio')} errors)` : text,
+    );
+  const count = (...kinds: readonly FailureMode['kind'][]) =>
+    harmful.filter(({ kind, isCritical }) => isCritical && kinds.includes(kind)).length;
+  const [points, groups] = [count('node lost', 'zone lost'), count('group unreachable')];
+  const found = `The simulations found ${points} single ${points === 1 ? 'point' : 'points'} of failure and ${groups} hard ${groups === 1 ? 'dependency' : 'dependencies'}`;
+  return next.length === 0
+    ? found
+    : `The next most harmful ${next.length > 1 ? 'are' : 'is'} ${listed(next)}. ${found}`;
+}
+
+/** Says on what the rows of a large design rest. */
+export function screeningTexts({ failureModes }: Design): string[] {
+  const screened = failureModes.filter(({ isScreened }) => isScreened);
+  const brief = screened.find(({ atLightLoad }) => atLightLoad);
+  if (screened.length === 0) return [];
+  return [
+    `The design is large, so ${screened.length} of the ${failureModes.length} rows rest on one run that missed the SLO by far, or met it with room to spare. They have no intervals, and were not tested with other seeds, at other times or with other values of unstated facts.`,
+    ...(brief === undefined
+      ? []
+      : [
+          `Where the SLO stayed missed throughout the whole failure at ${brief.atLightLoad!.load}/s, the run at the planned load had a shorter failure and no recovery. Such a row may understate the errors, and does not show whether the design recovers.`,
+        ]),
+  ];
 }
 
 /** A reader takes a share such as 99.995 % for an availability. */

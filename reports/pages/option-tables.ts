@@ -124,7 +124,11 @@ function limitCell({ limit }: OptionResult): Cell {
   if (held === null) return { text: failed === null ? 'undecided' : 'no load passes' };
   return failed === null
     ? { text: `at least ${loadText(limit, held)}`, brief: `≥ ${loadText(limit, held)}` }
-    : { text: loadText(limit, held), brief: loadText(limit, held), small: `${loadText(limit, failed)} fails` };
+    : {
+        text: loadText(limit, held),
+        brief: loadText(limit, held),
+        small: `${loadText(limit, failed)} fails`,
+      };
 }
 
 const availabilityColumn = (fault: string, brief: string) =>

@@ -127,14 +127,15 @@ export function evaluateRecord(
 
 function withImpact(summary: RunSummary, scenario: PlannedScenario, { timeSeries }: RunRecord): RunSummary {
   const { hasImpact, isChosen } = scenario.plan ?? {};
-  if (!(hasImpact || isChosen) || scenario.faults.length === 0) return summary;
+  const hasFaults = scenario.faults.length > 0;
+  if (!hasImpact && !(isChosen && hasFaults)) return summary;
   const all = seriesOf(timeSeries, quantilesOf(scenario));
   const bounded = scenario.expect.map((each) =>
     isStatistical(each) ? boundedSeries(withoutWindow(each), all) : undefined,
   );
   return {
     ...summary,
-    restoredAt: restoredAt(scenario, timeSeries, bounded),
+    ...(hasFaults && { restoredAt: restoredAt(scenario, timeSeries, bounded) }),
     ...(hasImpact && { impact: impactOf(scenario, timeSeries, bounded) }),
   };
 }

@@ -59,6 +59,20 @@ const failureMode = record(
     isIdle: mark(
       'Present if the fault affected nothing in the model. The verdict then says nothing about the design.',
     ),
+    isScreened: mark(
+      'Present if the row rests on one run, which missed the SLO by far or met it with room to spare. Its fault follows the warm-up at once. Other seeds, other times of the fault, later periods and unstated facts were not tested.',
+    ),
+    noRecoveryIn_s: number(
+      'Present in place of `recovery_s` if that one run ended this long after the start of the fault, before the SLO held again.',
+    ).exactOptional(),
+    atLightLoad: record(
+      'Present if the fault was shortened to `length_s`, and its recovery was not simulated. A run at a light load then had the whole fault, and missed the SLO until its end.',
+      {
+        load: number('That load, in operations per second.'),
+        length_s: number('How long the whole fault lasts.'),
+        errors: number('The share of the operations during that fault that failed.'),
+      },
+    ).exactOptional(),
     replay: text('The command that repeats the runs, and searches for a remedy.'),
   },
 );

@@ -20,32 +20,43 @@ export interface Impact {
   readonly clients: readonly {
     readonly name: string;
     readonly errors: number;
-    readonly usualErrors: number;
+    /** Absent if the fault begins with the measured period. */
+    readonly usualErrors: number | undefined;
     /** The failures of each cell, by reason. */
     readonly reasons: readonly (readonly [string, number])[];
     readonly p99: Duration | undefined;
   }[];
-  /** For consumers and closed-loop clients, the rate of completed work during the fault, as a share of that before it. Work that never begins is no error. */
-  readonly goodputs: readonly { readonly name: string; readonly share: number }[];
+  /** For consumers and closed-loop clients, the work that they completed during the fault and before it. Work that never begins is no error. */
+  readonly goodputs: readonly {
+    readonly name: string;
+    readonly during: Completed;
+    readonly usual: Completed | undefined;
+  }[];
   /** For each expectation that bounds a series, the time from the start of the fault until it holds again, or `Infinity`. */
   readonly recoveries: readonly (Duration | undefined)[];
   /** The time until the first node took over a leading role or, if none did, until a peer of a lost node changed its state, as in a rebalance. */
   readonly failover: Duration | undefined;
 }
 
+export interface Completed {
+  readonly count: number;
+  readonly within: Duration;
+}
+
 /** A bound without a window is read over this time, because a cell may have too little work to miss it. */
 const WINDOW: Duration = 10 * SECOND;
 
-/** Fewer completions do not show the usual rate. */
-const COMPLETED_MIN = 30;
-
-/** @param bounded the series of each expectation */
+/**
+ * A run without a fault shows the usual values, in its whole measured period.
+ *
+ * @param bounded the series of each expectation
+ */
 export function impactOf(
-  { expect, faults, warmUp, clients }: Scenario,
+  { expect, faults, warmUp, duration: end, clients }: Scenario,
   record: TimeSeries,
   bounded: readonly (Series | undefined)[],
 ): Impact {
-  const { at: from, duration } = faults[0]!;
+  const { at: from, duration } = faults[0] ?? { at: warmUp, duration: end - warmUp };
   const during = { from, to: from + duration! };
   const events = record.events.filter(({ at }) => at >= from && at < during.to);
   const lost = events.find(({ kind }) => kind === 'fault')?.of ?? '';
@@ -60,7 +71,7 @@ export function impactOf(
       .map(({ of, cellsIn }) => ({
         name: of,
         errors: errorsIn(cellsIn(during)),
-        usualErrors: errorsIn(cellsIn({ from: warmUp, to: (warmUp + from) / 2 })),
+        usualErrors: from > warmUp ? errorsIn(cellsIn({ from: warmUp, to: (warmUp + from) / 2 })) : undefined,
         reasons: cellsIn(during).flatMap(({ reasons = [] }) => [...reasons]),
         p99: statisticOf(cellsIn(during), 0, 0.99)?.value,
       })),
@@ -70,12 +81,13 @@ export function impactOf(
           kind === 'consumer' ||
           clients.some(({ name, arrivals }) => name === of && arrivals.kind === 'closed'),
       )
-      .flatMap(({ of, cellsIn }) => {
-        const completedIn = (period: Period) => sumOf(cellsIn(period), ({ completed }) => completed);
-        const before = completedIn({ from: warmUp, to: from });
-        return before < COMPLETED_MIN
-          ? []
-          : { name: of, share: (completedIn(during) * (from - warmUp)) / before / duration! };
+      .map(({ of, cellsIn }) => {
+        const completedIn = (period: Period): Completed => ({
+          count: sumOf(cellsIn(period), ({ completed }) => completed),
+          within: period.to - period.from,
+        });
+        const usual = from > warmUp ? completedIn({ from: warmUp, to: from }) : undefined;
+        return { name: of, during: completedIn(during), usual };
       }),
     recoveries: bounded.map((series, i) => series && recoveryTimeOf(expect[i]!, series, record, during)),
     failover: failover && failover.at - from,

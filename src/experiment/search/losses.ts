@@ -1,7 +1,7 @@
 /** The losses that a design may have to survive, for `--surviving` and for the table of failure modes. */
 
 import { UsageError } from '../../kernel/thrown.js';
-import type { Duration } from '../../kernel/time.js';
+import type { Duration, Instant } from '../../kernel/time.js';
 import { parseExpression, show } from '../../language/expression.js';
 import { durationNotation } from '../../language/quantity-format.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -17,13 +17,14 @@ export const isAnyPlace = (text: string): boolean => text === 'zone' || text ===
 export const placesOf = ({ regions = [] }: Scenario, kind: string): string[] =>
   regions.flatMap(({ name, zones }) => (kind === 'zone' ? zones : [name]));
 
-/** Converts `slow(api/1, by=3)` into an entry of `faults`. Without a length, the fault lasts for the whole run. Throws {@link UsageError}. */
-export function faultOf(text: string, length?: Duration): string {
+/** Converts `slow(api/1, by=3)` into an entry of `faults`. Without a length, the fault lasts for the whole run. With a time, it is pinned. Throws {@link UsageError}. */
+export function faultOf(text: string, length?: Duration, at?: Instant): string {
   const read = parseExpression(text);
   if (!read.ok || read.value.kind !== 'call' || read.value.args.length === 0)
     throw new UsageError(`--surviving takes a fault such as crash(api/1) or slow(db/1, by=3), not "${text}"`);
   const { name, args } = read.value;
-  const time = length === undefined ? 'at: 0s' : `for: ${durationNotation(length)}`;
+  const start = at === undefined ? '' : `at: ${durationNotation(at)}, pinned: true, `;
+  const time = length === undefined ? 'at: 0s' : `${start}for: ${durationNotation(length)}`;
   if (isAnyPlace(name)) return `{ ${time}, outage: "${text}" }`;
   const nodes = args
     .filter((each) => each.name === undefined)

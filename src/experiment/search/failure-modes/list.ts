@@ -11,6 +11,7 @@ import { rolesOfSteps } from '../../../sim/steps/measures.js';
 import { hasOpenTimes } from '../../verdict/times/horizon.js';
 import { requirementsOf } from '../../verdict/trials.js';
 import { faultOf, placesOf } from '../losses.js';
+import { countingStoresOf, lossChecksOf, observing } from '../lost-writes.js';
 import { availabilityOf } from '../size/slo.js';
 
 export interface Mode extends Pick<FailureMode, 'kind' | 'of' | 'node' | 'text'> {
@@ -67,12 +68,23 @@ export function objectivesOf(scenario: Scenario): readonly string[] {
 }
 
 /** The times are left open, so that the bounds apply from the fault until the recovery. */
-export function settingsFor({ fault }: Mode, length: Duration, scenario: Scenario): Override[] {
+export const settingsFor = (mode: Mode, length: Duration, base: LoadedScenario): Override[] => [
+  { path: 'faults', value: `[${faultOf(mode.fault, length)}]` },
+  ...withOpenDuration(base.scenario),
+  ...checksFor(mode, base),
+];
+
+export const withOpenDuration = (scenario: Scenario): Override[] =>
+  hasOpenTimes(scenario) && !scenario.timing?.recurring ? [] : [{ path: 'duration', value: 'null' }];
+
+/** The objectives, and a count of the lost writes of the stores that the failure hits. */
+export function checksFor(mode: Mode | undefined, base: LoadedScenario): Override[] {
+  const { scenario } = base;
   const objectives = objectivesOf(scenario);
   const isSame = objectives.join() === scenario.expect.map(({ text }) => text).join();
+  const stores = countingStoresOf(base).filter(({ name }) => mode?.kind === 'zone lost' || mode?.of === name);
   return [
-    { path: 'faults', value: `[${faultOf(fault, length)}]` },
-    ...(hasOpenTimes(scenario) && !scenario.timing?.recurring ? [] : [{ path: 'duration', value: 'null' }]),
     ...(isSame ? [] : [{ path: 'expect', value: JSON.stringify(objectives) }]),
+    ...observing(scenario, lossChecksOf(stores, [...scenario.expect, ...scenario.observe])),
   ];
 }

@@ -1,6 +1,7 @@
 /** An option without its faults: the latency at the planned load, and the highest load that meets the bounds. */
 
 import type { Latency, OptionResult } from '../../../analysis/results/options.js';
+import { roundUp } from '../../../analysis/stats/round-up.js';
 import { MILLISECOND, SECOND } from '../../../kernel/time.js';
 import { isStatistical } from '../../../scenario/expectations/bounded.js';
 import { withoutWindow } from '../../../scenario/expectations/index.js';
@@ -9,17 +10,16 @@ import type { Override } from '../../../scenario/settings.js';
 import { accepts } from '../../../scenario/source.js';
 import { type Aggregate, createAggregate } from '../../explain/aggregate.js';
 import { theoryOf } from '../../predict/theory.js';
-import { FLOOR, SEEDS } from '../../verdict/constants.js';
-import { roundUp } from '../../../analysis/stats/round-up.js';
 import { loadOf } from '../../run/load.js';
 import type { Runner } from '../../run/runs.js';
 import { seedsOf } from '../../run/simulate.js';
+import { FLOOR, SEEDS } from '../../verdict/constants.js';
 import { leadersOf } from '../../verdict/hazards/index.js';
 import { requirementsOf } from '../../verdict/trials.js';
 import { type Collector, runVariant, type Variant } from '../../verdict/variants.js';
 import { availabilityOf, requiredOf } from '../size/slo.js';
 import type { OptionStudy } from './as-stated.js';
-import { expecting, limitOf, settingsOfTimes, type Subject, type Times, timesNearLimit } from './limit.js';
+import { expecting, limitOf, type Subject, settingsOfTimes, type Times, timesNearLimit } from './limit.js';
 import type { Option } from './list.js';
 
 export type Intact = Pick<OptionResult, 'latency' | 'limit'>;
@@ -47,15 +47,24 @@ export async function* runIntact(
   if (pilot === undefined) return;
   const { merged, runs } = pilot.evaluator;
   const times = await timesNearLimit(settings, merged, study, runner);
-  const places = await placesOf([...settings, ...settingsOfTimes(atPlannedLoad(times, stated))], name, study, runner);
+  const places = await placesOf(
+    [...settings, ...settingsOfTimes(atPlannedLoad(times, stated))],
+    name,
+    study,
+    runner,
+  );
   if (places === undefined) return;
   yield { latency: latencyOf(subject, places) };
   if (loadOf(loaded.scenario) === undefined)
     return yield { limit: { unchecked: 'no clients have a load that can be raised' } };
   // A bound such as that on the time of a failover has nothing to check now.
-  const checked = bounds.filter((_, i) => runs[0]?.evaluations[i]!.checked !== 0);
+  const checked = bounds.filter((_, i) => runs.some(({ evaluations }) => evaluations[i]!.checked > 0));
   const slo = checked.length > 0 ? checked : availabilityOf(stated);
-  const limit = await limitOf({ settings: [...calm, ...settingsOfTimes(times)], slo, subject }, study, runner);
+  const limit = await limitOf(
+    { settings: [...calm, ...settingsOfTimes(times)], slo, subject },
+    study,
+    runner,
+  );
   if (limit) yield { limit };
 }
 
@@ -65,7 +74,10 @@ const OPERATIONS_MIN = 2000;
 function atPlannedLoad(times: Times | undefined, stated: Scenario): Times | undefined {
   const load = loadOf(stated);
   if (times === undefined || load?.unit !== '1/s') return times;
-  return { ...times, length: Math.max(times.length, roundUp(Math.ceil((OPERATIONS_MIN * SECOND) / load.stated))) };
+  return {
+    ...times,
+    length: Math.max(times.length, roundUp(Math.ceil((OPERATIONS_MIN * SECOND) / load.stated))),
+  };
 }
 
 /** The times of a file were meant for its faults, so a pilot run chooses them anew. */
@@ -131,15 +143,25 @@ async function placesOf(
     const point = { ...source.loadAgain([...settings, ...own]), name };
     const aggregate = await aggregateOf(point, seedsOf(seed ?? scenario.seed, count), runner);
     if (aggregate === undefined) return undefined;
-    places.push({ leader: leader && (isOneGroup ? leader.place : `${leader.place} (${leader.group})`), aggregate });
+    places.push({
+      leader: leader && (isOneGroup ? leader.place : `${leader.place} (${leader.group})`),
+      aggregate,
+    });
   }
   return places;
 }
 
-async function aggregateOf(variant: Variant, seeds: readonly string[], runner: Runner): Promise<Aggregate | undefined> {
+async function aggregateOf(
+  variant: Variant,
+  seeds: readonly string[],
+  runner: Runner,
+): Promise<Aggregate | undefined> {
   const collect = ({ scenario, models }: Variant): Collector & Pick<Place, 'aggregate'> => {
     const aggregate = createAggregate(scenario, runner.version, theoryOf(scenario, models, []));
-    return { aggregate, add: (run) => (run.kind === 'lost' ? aggregate.lose(run) : aggregate.add(run.summary)) };
+    return {
+      aggregate,
+      add: (run) => (run.kind === 'lost' ? aggregate.lose(run) : aggregate.add(run.summary)),
+    };
   };
   return (await runVariant(variant, { seeds, collect, isPart: true }, runner))?.aggregate;
 }

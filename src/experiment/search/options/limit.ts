@@ -109,9 +109,15 @@ export async function timesNearLimit(
   const load = loadOf(scenario);
   if (load === undefined || !hasOpenTimes(scenario)) return undefined;
   const { stated, settingsAt } = load;
-  const fullAt = resourcesOf(scenario, metrics, [], stated, false).find((each) => each.fullAt !== null)?.fullAt;
+  const fullAt = resourcesOf(scenario, metrics, [], stated, false).find(
+    (each) => each.fullAt !== null,
+  )?.fullAt;
   const near = Math.ceil(Math.min(NEAR_LIMIT.share * (fullAt ?? stated), NEAR_LIMIT.factorMax * stated));
-  const point = { ...source.loadAgain([...settings, ...settingsAt(near)]), name: source.file, isSearched: true };
+  const point = {
+    ...source.loadAgain([...settings, ...settingsAt(near)]),
+    name: source.file,
+    isSearched: true,
+  };
   const timed = (await withChosenTimes([point], runner))[0]!.scenario;
   return { warmUp: timed.warmUp, length: lengthOf(timed) };
 }

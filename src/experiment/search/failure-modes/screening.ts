@@ -1,0 +1,167 @@
+/**
+ * Gives the modes of a large design their rows with little work. A mode is simulated only until its row is clear.
+ *
+ * A run cannot be copied, so the modes share the time before the failure in another way: one run without a fault shows the usual
+ * values, and each fault follows the warm-up at once.
+ */
+
+import type { FailureMode } from '../../../analysis/results/design.js';
+import { usedShare } from '../../../analysis/results/subject.js';
+import { roundUp } from '../../../analysis/stats/round-up.js';
+import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
+import { durationNotation } from '../../../language/quantity-format.js';
+import { reachedFrom } from '../../../scenario/called-groups.js';
+import { isCorrectness } from '../../../scenario/expectations/bounded.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { Override } from '../../../scenario/settings.js';
+import { windowsOf } from '../../../scenario/timing.js';
+import { changeOf, mayResize } from '../../run/constant-load.js';
+import type { Impact } from '../../run/impact.js';
+import { loadOf } from '../../run/load.js';
+import type { Runner } from '../../run/runs.js';
+import { ceilingOf } from '../../verdict/budget.js';
+import { CLEAR_FACTOR, INPUTS, LENGTH as RUN_LENGTH, SEEDS } from '../../verdict/constants.js';
+import { costOf, isComplete, missesOf, type Trial } from '../../verdict/trials.js';
+import { runVariant } from '../../verdict/variants.js';
+import { faultOf } from '../losses.js';
+import { checksFor, type Mode, withOpenDuration } from './list.js';
+import { type Bench, collect, LENGTH, pointOf, rowOf } from './row.js';
+
+/** The run without a fault of a large design. */
+export interface Calm {
+  readonly warmUp: Instant;
+  readonly impact: Impact;
+  /** Whether any time after the warm-up is as good for a fault as any other. */
+  readonly isConstant: boolean;
+}
+
+/** With the time before the fault and the recovery, a usual run lasts about this multiple of the fault. */
+const RUN_PER_FAULT = 1.5;
+/** The time after the fault in a single run, as a share of the fault. More would dilute it. */
+const AFTERMATH = 0.2;
+/** The operations during a fault that is shortened, and during the whole fault at a light load. */
+const OPERATIONS = { brief: 3000, light: 1500 };
+
+/** Returns `undefined` unless the usual runs of so many modes would exceed the work of a whole verdict. */
+export async function calmIfLarge(modes: number, bench: Bench, runner: Runner): Promise<Calm | undefined> {
+  const { base } = bench;
+  const own = [
+    { path: 'faults', value: '[]' },
+    ...withOpenDuration(base.scenario),
+    ...checksFor(undefined, base),
+  ];
+  const point = pointOf(bench, 'no failure', own);
+  const seeds = [bench.seed ?? base.scenario.seed];
+  const { trial } = (await runVariant(point, { seeds, collect, isPart: true }, runner)) ?? {};
+  if (trial === undefined || !isComplete(trial)) return undefined;
+  const { scenario, evaluator } = trial;
+  const work = (modes * SEEDS.min * costOf(trial) * RUN_PER_FAULT * LENGTH) / scenario.duration;
+  if (work <= ceilingOf(scenario)) return undefined;
+  const isConstant = changeOf(scenario) === undefined && scenario.faults.length === 0;
+  return { warmUp: scenario.warmUp, impact: evaluator.runs[0]!.impact!, isConstant };
+}
+
+/** Returns the row if single runs make it clear, and `undefined` if it needs a verdict with times of its own. */
+export async function screen(
+  mode: Mode,
+  length: Duration,
+  bench: Bench,
+  calm: Calm,
+  runner: Runner,
+): Promise<FailureMode | undefined> {
+  const { scenario } = bench.base;
+  if (!calm.isConstant || windowsOf(scenario).some((window) => window > length)) return undefined;
+  const once = (fault: Duration, after: Duration, load: readonly Override[] = []) =>
+    rowOf(
+      mode,
+      [...timesOf(mode, calm, fault, after), ...checksFor(mode, bench.base), ...load],
+      { ...bench, runs: 1, ...(load.length === 0 && { calm: calm.impact }) },
+      { runsMin: 1, inputs: 'given' },
+      runner,
+    );
+  const briefs = briefLengthsOf(mode, length, scenario);
+  const load = Math.ceil((OPERATIONS.light * SECOND) / length);
+  const light = briefs.length > 0 ? await once(length, 0, loadOf(scenario)!.settingsAt(load)) : undefined;
+  for (const brief of light && staysDown(light) ? briefs : []) {
+    const found = await once(brief, 0);
+    if (found === undefined) return undefined;
+    const atLightLoad = { load, length_s: length / SECOND, errors: light!.row.errors.value ?? 0 };
+    if (staysDown(found)) return { ...withoutRecovery(found.row), isScreened: true, atLightLoad };
+  }
+  const after = Math.round(AFTERMATH * length);
+  const whole = await once(length, after);
+  if (whole === undefined || !isClear(whole)) return undefined;
+  const { row } = whole;
+  // The run is too short to tell a backlog that drains from a collapse.
+  const isOpen = row.recovery_s?.value === null;
+  return {
+    ...(isOpen ? { ...withoutRecovery(row), noRecoveryIn_s: (length + after) / SECOND } : row),
+    isScreened: true,
+  };
+}
+
+const withoutRecovery = ({ recovery_s: _, ...row }: FailureMode): FailureMode => row;
+
+const timesOf = ({ fault }: Mode, { warmUp }: Calm, length: Duration, after: Duration): Override[] => [
+  { path: 'faults', value: `[${faultOf(fault, length, warmUp)}]` },
+  { path: 'warmUp', value: durationNotation(warmUp) },
+  { path: 'duration', value: durationNotation(warmUp + length + after) },
+  { path: 'continue', value: 'false' },
+];
+
+/**
+ * The lengths of a shortened fault that are worth trying. Requests that wait may meet their bound after the shorter one.
+ *
+ * A light load shows what timers do in the rest of the fault. It shows neither the queue at a slow node, nor what reacts to the
+ * load after some time, as an autoscaler or a circuit breaker does.
+ */
+function briefLengthsOf(mode: Mode, length: Duration, scenario: Scenario): Duration[] {
+  const load = loadOf(scenario);
+  if (
+    load?.unit !== '1/s' ||
+    mode.kind === 'node slow' ||
+    mayResize(scenario) ||
+    isBehindBreaker(mode, scenario)
+  )
+    return [];
+  const time = roundUp(Math.ceil((OPERATIONS.brief * SECOND) / load.stated));
+  const brief = Math.max(RUN_LENGTH.min, time, ...windowsOf(scenario));
+  return [brief, 3 * brief].filter((each) => 2 * each <= length);
+}
+
+function isBehindBreaker({ kind, of }: Mode, { nodes, clients }: Scenario): boolean {
+  const calls = [
+    ...clients.map((each) => [each.target, each] as const),
+    ...nodes.flatMap(({ calls }) => Object.entries(calls)),
+  ];
+  return calls.some(
+    ([callee, { breaker }]) =>
+      breaker !== undefined &&
+      breaker.kind !== 'none' &&
+      (kind === 'zone lost' || reachedFrom(nodes, callee.split('.')[0]!).has(of)),
+  );
+}
+
+type Found = { readonly row: FailureMode; readonly trial: Trial };
+
+/** Only a bound with a series of its own shows in one run when it holds again. */
+function missesByFar({ row, trial }: Found): boolean {
+  const { recoveries } = trial.evaluator.runs[0]!.impact!;
+  const isTimed = trial.scenario.expect.every(
+    (each, i) =>
+      row.expectations[i]!.verdict !== 'fail' || isCorrectness(each) || recoveries[i] !== undefined,
+  );
+  return row.verdict === 'fail' && isTimed && missesOf(trial).size > CLEAR_FACTOR - 1;
+}
+
+const staysDown = (found: Found): boolean => missesByFar(found) && found.row.isCritical;
+
+/** Whether the SLO holds with room to spare, or is missed by far. */
+function isClear(found: Found): boolean {
+  const { verdict, expectations, isIdle } = found.row;
+  if (isIdle) return true;
+  if (verdict !== 'pass') return missesByFar(found);
+  return expectations.every(
+    ({ metric, dilution }) => !dilution && (!metric || usedShare(metric) <= INPUTS.clearPass),
+  );
+}
