@@ -22,7 +22,7 @@ export const percentileIn = ({ percentiles }: Latency['places'][number], wanted:
   percentiles.find(({ quantile }) => quantile === wanted);
 
 /** A fault without the time at which it begins. */
-export const faultName = (text: string): string => text.replace(/ at \S+(?=$| for )/, '');
+const faultName = (text: string): string => text.replace(/ at \S+(?=$| for )/, '');
 
 /** The value of an option, and the range in which the true value may lie. */
 interface Entry {

@@ -22,6 +22,7 @@ import {
 import { servesItemsAt, serviceTime } from '../kit/capacity.js';
 import { KEY_VALUE_TIME, queryTimeAt } from '../kit/facts.js';
 import { QUEUE_LIMIT_CHANGES, shared } from '../kit/params.js';
+import { type Writes, withStrandedWrites } from '../kit/stranded-writes.js';
 import { createMemory, load, type Memory, recall } from './shard/memory.js';
 
 /** The stored entry of a key, which consists of a version and a value. */
@@ -66,6 +67,13 @@ const params = withChanges(definitions, {
 interface State {
   readonly cells: Map<string, Cell>;
   readonly memory: Memory;
+  /** The latest write, for the monitor. */
+  written?: Write;
+}
+
+interface Write {
+  readonly name: string;
+  readonly version: number;
 }
 
 interface Shard {
@@ -76,7 +84,7 @@ interface Shard {
   resources: 'threads';
 }
 
-export const shard: Model<Shard> = {
+const model: Model<Shard> = {
   name: 'partitioning/shard',
   kind: 'store',
   about: 'A shard with a request queue and an optional cache. It stores the newest version of each key.',
@@ -116,15 +124,36 @@ export const shard: Model<Shard> = {
       cells.delete(nameOf(key));
       memory.keys.delete(nameOf(key));
     },
-    served({ cells, memory }, { request }, ctx) {
+    served(state, { request }, ctx) {
+      const { cells, memory } = state;
       const name = nameOf(request.key);
-      if (request.f === 'write') store(cells, name, request.value as unknown as Cell);
-      else load(memory, name);
+      if (request.f === 'write') {
+        const written = request.value as unknown as Cell;
+        store(cells, name, written);
+        state.written = { name, version: written[0] };
+      } else load(memory, name);
       const cell = cells.get(name);
       ctx.ok(request, cell === undefined ? null : [cell[0], cell[1]]);
     },
   },
 };
+
+/** The acknowledged writes, for `rpo`. A shard has a write if it stores that version or a newer one. */
+const writes: Writes<State, Write> = {
+  follow(state) {
+    let seen = state.written;
+    return () => {
+      const { written } = state;
+      if (written === undefined || written === seen) return [];
+      seen = written;
+      return [{ ...written, slot: `${written.version} ${written.name}` }];
+    };
+  },
+  has: ({ cells }, { name, version }) => (cells.get(name)?.[0] ?? -Infinity) >= version,
+  continuesWithout: true,
+};
+
+export const shard = withStrandedWrites(model, writes);
 
 const nameOf = (key: Json | undefined): string => JSON.stringify(key ?? null);
 

@@ -340,10 +340,16 @@ function recoveryBlocks(limit: LimitResult): Block[] {
   ];
 }
 
-/** The rows of the chapter, which include those that the summary names. */
+/** The rows of the chapter. If they do not all fit, those that the summary names come first, and outages of whole groups last. */
 function leadingOf(design: DesignResult): FailureMode[] {
   const harmful = harmfulOf(design);
-  const leading = [...new Set([...mostHarmfulOf(harmful), ...harmful])].slice(0, ROWS_SHOWN);
+  const leading = [
+    ...new Set([
+      ...mostHarmfulOf(harmful),
+      ...harmful.filter(({ kind }) => kind !== 'group unreachable'),
+      ...harmful,
+    ]),
+  ].slice(0, ROWS_SHOWN);
   return harmful.filter((mode) => leading.includes(mode));
 }
 

@@ -265,8 +265,10 @@ export function otherFailuresText(design: DesignResult): string | undefined {
   if (harmful.length <= ROWS_SHOWN) return undefined;
   const next = mostHarmfulOf(harmful)
     .slice(1)
-    .map(({ text, errors }) =>
-      errors.value ? `${text} (${metricText(errors.value, 'ratio')} errors)` : text,
+    .map(({ text, errors, isScreened }) =>
+      errors.value
+        ? `${text} (${metricText(errors.value, 'ratio')} errors${isScreened ? ' in one run' : ''})`
+        : text,
     );
   const count = (...kinds: readonly FailureMode['kind'][]) =>
     harmful.filter(({ kind, isCritical }) => isCritical && kinds.includes(kind)).length;
@@ -280,14 +282,14 @@ export function otherFailuresText(design: DesignResult): string | undefined {
 /** Says on what the rows of a large design rest. */
 export function screeningTexts({ failureModes }: Design): string[] {
   const screened = failureModes.filter(({ isScreened }) => isScreened);
-  const brief = screened.find(({ atLightLoad }) => atLightLoad);
+  const hasBrief = screened.some(({ atLightLoad }) => atLightLoad);
   if (screened.length === 0) return [];
   return [
     `The design is large, so ${screened.length} of the ${failureModes.length} rows rest on one run that missed the SLO by far, or met it with room to spare. They have no intervals, and were not tested with other seeds, at other times or with other values of unstated facts.`,
-    ...(brief === undefined
+    ...(!hasBrief
       ? []
       : [
-          `Where the SLO stayed missed throughout the whole failure at ${brief.atLightLoad!.load}/s, the run at the planned load had a shorter failure and no recovery. Such a row may understate the errors, and does not show whether the design recovers.`,
+          `Where the SLO stayed missed throughout the whole failure at a light load, the run at the planned load had a shorter failure and no recovery. Such a row may understate the errors, and does not show whether the design recovers.`,
         ]),
   ];
 }

@@ -69,7 +69,7 @@ const failureMode = record(
       'Present if the fault was shortened to `length_s`, and its recovery was not simulated. A run at a light load then had the whole fault, and missed the SLO until its end.',
       {
         load: number('That load, in operations per second.'),
-        length_s: number('How long the whole fault lasts.'),
+        length_s: number('How long that fault lasts. It outlasts every timer that could start a failover.'),
         errors: number('The share of the operations during that fault that failed.'),
       },
     ).exactOptional(),

@@ -43,7 +43,7 @@ import { choicesIn, doubtAbout, growsWith } from './hazards/index.js';
 import { isOpenByEpisode } from './open-by-episode.js';
 import { goodputOf, totalOf } from './statistics/goodput.js';
 import { createShares, isSteady } from './statistics/shares.js';
-import { metricsOf } from './statistics/statistics.js';
+import { type Metric, metricsOf } from './statistics/statistics.js';
 import { createTails } from './statistics/tails.js';
 import type { SteadinessTracker } from './steadiness/types.js';
 import { trackSteadiness } from './steadiness.js';
@@ -103,12 +103,14 @@ export function createEvaluator(scenario: PlannedScenario, options: EvaluatorOpt
   let checked = 0;
   let wanted = 1;
   let floor: number = FLOOR.seeds;
+  /** The list is long in a large system, and only a further run can change it. */
+  let statistics: readonly Metric[] | undefined;
   const resultOf = (expectation: Expectation, bySeed: readonly SeedEvaluation[]): ExpectationResult => {
     const isStoppedOn = checked > 0 && runs.length > 1 && expect.includes(expectation);
     const found = evidence.find(expectation, bySeed, isStoppedOn ? earlyStandardOf(standard) : undefined);
     return expectationResultOf(expectation, withOutageTime(expectation, found, scenario, merged), bySeed, {
       standard,
-      statistics: found.period ? [] : metricsOf(scenario, [...merged.stations.values()]),
+      statistics: found.period ? [] : (statistics ??= metricsOf(scenario, [...merged.stations.values()])),
       steady: isSteady(steadiness) && scenario.plan?.isChosen ? scenario : undefined,
     });
   };
@@ -122,6 +124,7 @@ export function createEvaluator(scenario: PlannedScenario, options: EvaluatorOpt
     add(outcome) {
       if (outcome.kind === 'lost') lost.push(outcome);
       else evidence.add(outcome.summary);
+      statistics = undefined;
       if (runs.length === 1) floor = floorOf(scenario, runs[0]!, merged);
     },
     get floor() {

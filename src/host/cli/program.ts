@@ -147,7 +147,9 @@ searches(program.command('limit'), precisionOption().default(LIMIT_DEFAULTS.prec
   .action(lazily(async () => (await import('./commands/limit.js')).limit));
 
 seeded(simulates(program.command('report')), 'until the verdict is decided')
-  .description('write a design document with capacity, latency and failure modes, or join stored results')
+  .description(
+    'write a design document with capacity, latency and failure modes, compare options, or join stored results',
+  )
   .argument(
     '<source...>',
     'a scenario file; or the folder or the report of a result, or out/NAME for all results of a scenario',

@@ -49,7 +49,7 @@ test('neither objective passes if the store never returns', () => {
 });
 
 test('rpo of a store that does not measure it is an error', () => {
-  const problems = problemsOf(FILE, { 'nodes.db.model': 'replication/chain', 'nodes.db.params': '{}' });
+  const problems = problemsOf(FILE, { 'nodes.db.model': 'transactions/commit', 'nodes.db.params': '{}' });
   expect(problems.join()).toMatch(/\d+:\d+ .*a store that measures lost writes/);
 });
 

@@ -78,11 +78,11 @@ export const withOpenDuration = (scenario: Scenario): Override[] =>
   hasOpenTimes(scenario) && !scenario.timing?.recurring ? [] : [{ path: 'duration', value: 'null' }];
 
 /** The objectives, and a count of the lost writes of the stores that the failure hits. */
-export function checksFor(mode: Mode | undefined, base: LoadedScenario): Override[] {
+export function checksFor(mode: Mode, base: LoadedScenario): Override[] {
   const { scenario } = base;
   const objectives = objectivesOf(scenario);
   const isSame = objectives.join() === scenario.expect.map(({ text }) => text).join();
-  const stores = countingStoresOf(base).filter(({ name }) => mode?.kind === 'zone lost' || mode?.of === name);
+  const stores = countingStoresOf(base).filter(({ name }) => mode.kind === 'zone lost' || mode.of === name);
   return [
     ...(isSame ? [] : [{ path: 'expect', value: JSON.stringify(objectives) }]),
     ...observing(scenario, lossChecksOf(stores, [...scenario.expect, ...scenario.observe])),

@@ -122,7 +122,7 @@ export async function lengthOf(mode: Mode, bench: Bench, runner: Runner): Promis
   if (!mode.mayFailOver) return LENGTH;
   const { base } = bench;
   const load = loadOf(base.scenario);
-  const longest = LENGTH + 2 * Math.ceil(slowestTimerOf(base));
+  const longest = longestOf(mode, base);
   const point = pointOf(bench, mode.text, [
     ...settingsFor(mode, longest, base),
     ...(load?.settingsAt(Math.min(load.stated, LIGHT_LOAD)) ?? []),
@@ -133,8 +133,15 @@ export async function lengthOf(mode: Mode, bench: Bench, runner: Runner): Promis
     { seeds: [timed.seed], collect },
     runner,
   );
-  return Math.max(
-    LENGTH,
-    Math.round((2 * (probe?.trial.evaluator.runs[0]?.impact?.failover ?? 0)) / LENGTH_STEP) * LENGTH_STEP,
-  );
+  return lengthFor(mode, probe?.trial);
+}
+
+/** The length of a fault that outlasts any failover. */
+export const longestOf = ({ mayFailOver }: Mode, base: LoadedScenario): Duration =>
+  LENGTH + (mayFailOver ? 2 * Math.ceil(slowestTimerOf(base)) : 0);
+
+/** The length of the fault of a mode, from a run of its longest one. */
+export function lengthFor({ mayFailOver }: Mode, probe: Trial | undefined): Duration {
+  const failover = (mayFailOver && probe?.evaluator.runs[0]?.impact?.failover) || 0;
+  return Math.max(LENGTH, Math.round((2 * failover) / LENGTH_STEP) * LENGTH_STEP);
 }

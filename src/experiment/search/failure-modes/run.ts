@@ -1,4 +1,4 @@
-/** Gives each failure mode of a design its row. In a large design, only the unclear and the most harmful ones get a whole verdict. */
+/** Gives each failure mode of a design its row. In a large design, only the unclear ones and the worst get a whole verdict. */
 
 import type { DesignResult, FailureMode } from '../../../analysis/results/design.js';
 import { mostHarmfulOf } from '../../../analysis/results/harm.js';
@@ -23,7 +23,10 @@ export interface FailureStudy extends Pick<SeedOptions, 'seed' | 'runs'> {
 /** `missing` names the modes that have no result. */
 type Modes = Pick<DesignResult, 'failureModes' | 'missedAnyway' | 'missing'>;
 
-/** Modes are missing only after an interrupt. The listener receives the modes so far after each of them. */
+/** The listener writes the whole result, which is slow for a large design. */
+const UPDATES_MAX = 16;
+
+/** Modes are missing only after an interrupt. The listener receives the modes so far from time to time. */
 export async function runFailureModes(
   study: FailureStudy,
   runner: Runner,
@@ -49,23 +52,25 @@ export async function runFailureModes(
   const keep = (mode: Mode, row: FailureMode | undefined) => {
     if (row === undefined) return;
     found.set(mode, row);
-    onMode?.(soFar());
+    if (found.size % Math.ceil(modes.length / UPDATES_MAX) === 0) onMode?.(soFar());
   };
   const decide = async (mode: Mode, effort: Effort, own: Runner) =>
     (await rowOf(mode, settingsFor(mode, lengths.get(mode)!, base), bench, effort, own))?.row;
   const status = () => `${found.size} of ${modes.length} failure modes, `;
   const whole = { label: source.file, scenario: base.scenario, status };
   await sideBySide(modes, whole, runner, async (mode, own) => {
-    lengths.set(mode, await lengthOf(mode, bench, own));
-    const screened = calm && (await screen(mode, lengths.get(mode)!, bench, calm, own));
-    keep(mode, screened ?? (await decide(mode, calm ? { ...THOROUGH, runsMin: 1 } : THOROUGH, own)));
+    const { length, row } = calm
+      ? await screen(mode, bench, calm, own)
+      : { length: await lengthOf(mode, bench, own), row: undefined };
+    lengths.set(mode, length);
+    keep(mode, row ?? (await decide(mode, calm ? { ...THOROUGH, runsMin: 1 } : THOROUGH, own)));
   });
-  if (calm === undefined || runner.stopped) return soFar();
-  const named = mostHarmfulOf(soFar().failureModes);
+  // The summary describes the worst failure, with its recovery.
+  const [worst] = mostHarmfulOf(soFar().failureModes);
   const thin = modes.filter(
-    (mode) => named.includes(found.get(mode)!) && found.get(mode)!.runs < THOROUGH.runsMin,
+    (mode) => calm && worst && found.get(mode) === worst && worst.runs < THOROUGH.runsMin,
   );
-  if (thin.length > 0)
+  if (thin.length > 0 && !runner.stopped)
     await sideBySide(thin, whole, runner, async (mode, own) => keep(mode, await decide(mode, THOROUGH, own)));
   return soFar();
 }

@@ -15,7 +15,7 @@ import { isCorrectness } from '../../../scenario/expectations/bounded.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Override } from '../../../scenario/settings.js';
 import { windowsOf } from '../../../scenario/timing.js';
-import { changeOf, mayResize } from '../../run/constant-load.js';
+import { changeOf } from '../../run/constant-load.js';
 import type { Impact } from '../../run/impact.js';
 import { loadOf } from '../../run/load.js';
 import type { Runner } from '../../run/runs.js';
@@ -25,7 +25,7 @@ import { costOf, isComplete, missesOf, type Trial } from '../../verdict/trials.j
 import { runVariant } from '../../verdict/variants.js';
 import { faultOf } from '../losses.js';
 import { checksFor, type Mode, withOpenDuration } from './list.js';
-import { type Bench, collect, LENGTH, pointOf, rowOf } from './row.js';
+import { type Bench, collect, LENGTH, lengthFor, lengthOf, longestOf, pointOf, rowOf } from './row.js';
 
 /** The run without a fault of a large design. */
 export interface Calm {
@@ -39,7 +39,7 @@ export interface Calm {
 const RUN_PER_FAULT = 1.5;
 /** The time after the fault in a single run, as a share of the fault. More would dilute it. */
 const AFTERMATH = 0.2;
-/** The operations during a fault that is shortened, and during the whole fault at a light load. */
+/** The operations during a fault that is shortened, and during the longest fault at a light load. */
 const OPERATIONS = { brief: 3000, light: 1500 };
 
 /** Returns `undefined` unless the usual runs of so many modes would exceed the work of a whole verdict. */
@@ -48,7 +48,7 @@ export async function calmIfLarge(modes: number, bench: Bench, runner: Runner): 
   const own = [
     { path: 'faults', value: '[]' },
     ...withOpenDuration(base.scenario),
-    ...checksFor(undefined, base),
+    { path: 'expect', value: '[]' },
   ];
   const point = pointOf(bench, 'no failure', own);
   const seeds = [bench.seed ?? base.scenario.seed];
@@ -57,20 +57,20 @@ export async function calmIfLarge(modes: number, bench: Bench, runner: Runner): 
   const { scenario, evaluator } = trial;
   const work = (modes * SEEDS.min * costOf(trial) * RUN_PER_FAULT * LENGTH) / scenario.duration;
   if (work <= ceilingOf(scenario)) return undefined;
-  const isConstant = changeOf(scenario) === undefined && scenario.faults.length === 0;
+  const isConstant = changeOf(scenario) === undefined && scenario.faults.length === 0 && scenario.warmUp > 0;
   return { warmUp: scenario.warmUp, impact: evaluator.runs[0]!.impact!, isConstant };
 }
 
-/** Returns the row if single runs make it clear, and `undefined` if it needs a verdict with times of its own. */
+/** Returns the length of the mode's fault and, if single runs make it clear, its row. Otherwise it needs a verdict with times of its own. */
 export async function screen(
   mode: Mode,
-  length: Duration,
   bench: Bench,
   calm: Calm,
   runner: Runner,
-): Promise<FailureMode | undefined> {
+): Promise<{ readonly length: Duration; readonly row?: FailureMode }> {
   const { scenario } = bench.base;
-  if (!calm.isConstant || windowsOf(scenario).some((window) => window > length)) return undefined;
+  if (!calm.isConstant || windowsOf(scenario).some((window) => window > LENGTH))
+    return { length: await lengthOf(mode, bench, runner) };
   const once = (fault: Duration, after: Duration, load: readonly Override[] = []) =>
     rowOf(
       mode,
@@ -79,25 +79,26 @@ export async function screen(
       { runsMin: 1, inputs: 'given' },
       runner,
     );
-  const briefs = briefLengthsOf(mode, length, scenario);
-  const load = Math.ceil((OPERATIONS.light * SECOND) / length);
-  const light = briefs.length > 0 ? await once(length, 0, loadOf(scenario)!.settingsAt(load)) : undefined;
-  for (const brief of light && staysDown(light) ? briefs : []) {
+  const briefs = briefLengthsOf(mode, scenario);
+  const longest = longestOf(mode, bench.base);
+  const load = Math.ceil((OPERATIONS.light * SECOND) / longest);
+  const light = briefs.length > 0 ? await once(longest, 0, loadOf(scenario)!.settingsAt(load)) : undefined;
+  const length = light ? lengthFor(mode, light.trial) : await lengthOf(mode, bench, runner);
+  for (const brief of light && staysDown(light) && length === LENGTH ? briefs : []) {
     const found = await once(brief, 0);
-    if (found === undefined) return undefined;
-    const atLightLoad = { load, length_s: length / SECOND, errors: light!.row.errors.value ?? 0 };
-    if (staysDown(found)) return { ...withoutRecovery(found.row), isScreened: true, atLightLoad };
+    const atLightLoad = { load, length_s: longest / SECOND, errors: light!.row.errors.value ?? 0 };
+    if (found && staysDown(found))
+      return { length, row: { ...withoutRecovery(found.row), isScreened: true, atLightLoad } };
   }
   const after = Math.round(AFTERMATH * length);
   const whole = await once(length, after);
-  if (whole === undefined || !isClear(whole)) return undefined;
-  const { row } = whole;
+  if (whole === undefined || !isClear(whole)) return { length };
   // The run is too short to tell a backlog that drains from a collapse.
-  const isOpen = row.recovery_s?.value === null;
-  return {
-    ...(isOpen ? { ...withoutRecovery(row), noRecoveryIn_s: (length + after) / SECOND } : row),
-    isScreened: true,
-  };
+  const row =
+    whole.row.recovery_s?.value === null
+      ? { ...withoutRecovery(whole.row), noRecoveryIn_s: (length + after) / SECOND }
+      : whole.row;
+  return { length, row: { ...row, isScreened: true } };
 }
 
 const withoutRecovery = ({ recovery_s: _, ...row }: FailureMode): FailureMode => row;
@@ -113,20 +114,14 @@ const timesOf = ({ fault }: Mode, { warmUp }: Calm, length: Duration, after: Dur
  * The lengths of a shortened fault that are worth trying. Requests that wait may meet their bound after the shorter one.
  *
  * A light load shows what timers do in the rest of the fault. It shows neither the queue at a slow node, nor what reacts to the
- * load after some time, as an autoscaler or a circuit breaker does.
+ * load after some time, as a circuit breaker does.
  */
-function briefLengthsOf(mode: Mode, length: Duration, scenario: Scenario): Duration[] {
+function briefLengthsOf(mode: Mode, scenario: Scenario): Duration[] {
   const load = loadOf(scenario);
-  if (
-    load?.unit !== '1/s' ||
-    mode.kind === 'node slow' ||
-    mayResize(scenario) ||
-    isBehindBreaker(mode, scenario)
-  )
-    return [];
+  if (load?.unit !== '1/s' || mode.kind === 'node slow' || isBehindBreaker(mode, scenario)) return [];
   const time = roundUp(Math.ceil((OPERATIONS.brief * SECOND) / load.stated));
   const brief = Math.max(RUN_LENGTH.min, time, ...windowsOf(scenario));
-  return [brief, 3 * brief].filter((each) => 2 * each <= length);
+  return [brief, 3 * brief].filter((each) => 2 * each <= LENGTH);
 }
 
 function isBehindBreaker({ kind, of }: Mode, { nodes, clients }: Scenario): boolean {

@@ -11,7 +11,7 @@ import type { Limit } from '../../../analysis/results/options.js';
 import type { CurvePoint } from '../../../analysis/results/study.js';
 import { CONFIDENCE } from '../../../analysis/stats/interval.js';
 import { roundUp } from '../../../analysis/stats/round-up.js';
-import { type Duration, SECOND } from '../../../kernel/time.js';
+import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
 import { durationNotation } from '../../../language/quantity-format.js';
 import type { Bound } from '../../../scenario/expectations/bound.js';
 import { allowedBy } from '../../../scenario/expectations/worst-key.js';
@@ -46,7 +46,7 @@ interface Search {
 }
 
 export interface Times {
-  readonly warmUp: Duration;
+  readonly warmUp: Instant;
   readonly length: Duration;
 }
 

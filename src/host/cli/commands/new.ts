@@ -30,8 +30,11 @@ export function create(
   printText(pasteable(`wrote ${file}; run it with: foretell run ${file}\n`));
 }
 
+/** A store that declares no operations cannot be checked for linearizability. */
 const starter = (name: string, model: AnyModel): string =>
-  model.monitor === undefined ? serviceStarter(name, model) : protocolStarter(name, model);
+  model.monitor === undefined || (model.kind === 'store' && model.operations === undefined)
+    ? serviceStarter(name, model)
+    : protocolStarter(name, model);
 
 const head = (name: string, model: AnyModel, prompt: string): string => `# ${model.about}
 # Change any value. \`npx foretell models ${model.name}\` describes the parameters.
