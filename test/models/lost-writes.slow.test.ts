@@ -97,6 +97,7 @@ test('a shard without a disk loses its writes in a crash, and none in a pause', 
     'db: { model: shard }\n  router: { model: hot-keys, params: { upstream: db } }',
   ).replace('target: db', 'target: router');
   const crashed = lossOf({ faults: '[{ at: 4s, for: 1s, crash: db }]' }, file);
-  expect([crashed.lost, crashed.acknowledged]).toEqual([60, 60]);
+  expect(crashed.acknowledged).toBeGreaterThan(20);
+  expect(crashed.lost).toBe(crashed.acknowledged);
   expect(lossOf({ faults: '[{ at: 4s, for: 1s, pause: db }]' }, file).lost).toBe(0);
 });

@@ -108,9 +108,10 @@ export function createEvaluator(scenario: PlannedScenario, options: EvaluatorOpt
   const resultOf = (expectation: Expectation, bySeed: readonly SeedEvaluation[]): ExpectationResult => {
     const isStoppedOn = checked > 0 && runs.length > 1 && expect.includes(expectation);
     const found = evidence.find(expectation, bySeed, isStoppedOn ? earlyStandardOf(standard) : undefined);
+    statistics ??= metricsOf(scenario, [...merged.stations.values()]);
     return expectationResultOf(expectation, withOutageTime(expectation, found, scenario, merged), bySeed, {
       standard,
-      statistics: found.period ? [] : (statistics ??= metricsOf(scenario, [...merged.stations.values()])),
+      statistics: found.period ? [] : statistics,
       steady: isSteady(steadiness) && scenario.plan?.isChosen ? scenario : undefined,
     });
   };

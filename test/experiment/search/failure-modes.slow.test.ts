@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { failureFindings, failureTable, screeningTexts } from '../../../reports/pages/failure-modes.js';
+import type { FailureMode } from '../../../src/analysis/results/design.js';
 import { mostHarmfulOf } from '../../../src/analysis/results/harm.js';
 import { runFailureModes } from '../../../src/experiment/search/failure-modes/run.js';
 import { withRunner } from '../../../src/host/cli/runner.js';
@@ -35,7 +36,7 @@ expect: [ "p99(users) < 100ms" ]
 `,
 );
 
-let failureModes;
+let failureModes: readonly FailureMode[];
 beforeAll(async () => {
   const study = { source: openScenario(file), settings: [], failed: [] };
   ({ failureModes } = await withRunner({ jobs: 1 }, (runner) => runFailureModes(study, runner)));

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { differencesOf } from '../../../reports/option-text.js';
-import { optionsResult } from '../../../src/analysis/results/options.js';
+import { type OptionsResult, optionsResult } from '../../../src/analysis/results/options.js';
 import { optionsOf } from '../../../src/experiment/search/options/list.js';
 import { openScenario } from '../../../src/host/files/scenario-file.js';
 import { foretellIn } from '../../support/foretell.js';
@@ -18,7 +18,7 @@ const reportOf = (file: string, ...args: string[]) =>
   optionsResult.parse(JSON.parse(foretell('report', file, '--json', ...args).stdout));
 const textOf = (path: string) => readFileSync(join(folder, path), 'utf8');
 
-let result;
+let result: OptionsResult;
 beforeAll(() => {
   cpSync('scenarios/replication/choose-replication.yaml', join(folder, 'store.yaml'));
   result = reportOf('store.yaml');
