@@ -104,7 +104,7 @@ function errorsCell(mode: FailureMode): Cell {
     ? {
         ...cell,
         brief: cell.text,
-        small: `${formatShare(light.errors)} in ${timeText(light.length_s)} at ${light.load}/s`,
+        small: `but ${formatShare(light.errors)} in ${timeText(light.length_s)} at ${light.load}/s`,
       }
     : cell;
 }

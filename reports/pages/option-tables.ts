@@ -107,7 +107,7 @@ function latencyColumns(result: OptionsResult): StudyColumn<OptionResult>[] {
     // A terminal has room only for the slowest place.
     return values.length < places.length || low === high
       ? { ...slowest, ...(subjects.length > 1 && { small: `of ${subjectText(latency)}` }) }
-      : { text: joinedRange(low!, high!), brief: `≤ ${high}`, small: 'by leader' };
+      : { text: joinedRange(low!, high!), brief: `≤ ${high}`, small: '(by leader)' };
   };
   return quantilesOf(result).map((quantile, i) => {
     const name = quantileName(quantile);
@@ -127,7 +127,7 @@ function limitCell({ limit }: OptionResult): Cell {
     : {
         text: loadText(limit, held),
         brief: loadText(limit, held),
-        small: `${loadText(limit, failed)} fails`,
+        small: `(${loadText(limit, failed)} fails)`,
       };
 }
 
@@ -137,7 +137,7 @@ const availabilityColumn = (fault: string, brief: string) =>
     const found = availabilityIn(option, fault);
     if (found === undefined) return 'no such fault';
     return found.value === null
-      ? { ...UNCHECKED, small: 'it hit nothing' }
+      ? { ...UNCHECKED, small: '(it hit nothing)' }
       : estimateCell({ ...found, unit: 'ratio' });
   });
 
@@ -152,7 +152,7 @@ function lossCell({ lostWrites, runs }: OptionResult): Cell {
     text: value === 0 ? 'none seen' : writesText(value!),
     brief: writesText(value!),
     ...(ciLow !== null && { interval: `${writesText(ciLow)} to ${writesText(ciHigh!)}` }),
-    ...(notes.length > 0 && { small: notes.join(', ') }),
+    ...(notes.length > 0 && { small: `(${notes.join(', ')})` }),
   };
 }
 

@@ -114,7 +114,7 @@ function missesOf(result: OptionsResult): Remark[] {
 function keyText({ variants }: OptionsResult): string {
   const runs = variants.map((each) => each.runs);
   const [least, most] = [Math.min(...runs), Math.max(...runs)];
-  return `The latency and the load limit are those without faults. All else is measured at the planned load with the planned faults, in ${least < most ? `${least} to ` : ''}${formatCount(most, 'run')} of each option. Parentheses give 95 % confidence intervals.`;
+  return `The latency and the load limit are those without faults. All else is measured at the planned load with the planned faults, in ${least < most ? `${least} to ` : ''}${formatCount(most, 'run')} of each option. Ranges in parentheses are 95 % confidence intervals.`;
 }
 
 function limitNotes(result: OptionsResult): Block[] {

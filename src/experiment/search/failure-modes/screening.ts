@@ -6,6 +6,7 @@
  */
 
 import type { FailureMode } from '../../../analysis/results/design.js';
+import { isOfSafety } from '../../../analysis/results/reason-kinds.js';
 import { usedShare } from '../../../analysis/results/subject.js';
 import { roundUp } from '../../../analysis/stats/round-up.js';
 import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
@@ -84,7 +85,7 @@ export async function screen(
   const load = Math.ceil((OPERATIONS.light * SECOND) / longest);
   const light = briefs.length > 0 ? await once(longest, 0, loadOf(scenario)!.settingsAt(load)) : undefined;
   const length = light ? lengthFor(mode, light.trial) : await lengthOf(mode, bench, runner);
-  for (const brief of light && staysDown(light) && length === LENGTH ? briefs : []) {
+  for (const brief of light && staysDown(light) && isUneventful(light) ? briefs : []) {
     const found = await once(brief, 0);
     const atLightLoad = { load, length_s: longest / SECOND, errors: light!.row.errors.value ?? 0 };
     if (found && staysDown(found))
@@ -150,6 +151,10 @@ function missesByFar({ row, trial }: Found): boolean {
 }
 
 const staysDown = (found: Found): boolean => missesByFar(found) && found.row.isCritical;
+
+/** A shortened fault would end before a failover or a loss of data. */
+const isUneventful = ({ row, trial }: Found): boolean =>
+  trial.evaluator.runs[0]!.impact!.failover === undefined && !row.lostWrites?.value && !row.reasons.some(isOfSafety);
 
 /** Whether the SLO holds with room to spare, or is missed by far. */
 function isClear(found: Found): boolean {
