@@ -122,14 +122,16 @@ function limitCell({ limit }: OptionResult): Cell {
   if (!isChecked(limit)) return UNCHECKED;
   const { held, failed } = limit;
   if (held === null) return { text: failed === null ? 'undecided' : 'no load passes' };
-  return failed === null
-    ? { text: `at least ${loadText(limit, held)}`, brief: `≥ ${loadText(limit, held)}` }
-    : {
-        text: loadText(limit, held),
-        brief: loadText(limit, held),
-        small: `(${loadText(limit, failed)} fails)`,
-      };
+  const load = loadText(limit, held);
+  const isOpen = failed === null || failed > BRACKET_MAX * held;
+  return {
+    ...(isOpen ? { text: `at least ${load}`, brief: `≥ ${load}` } : { text: load, brief: load }),
+    ...(failed !== null && { small: `(${loadText(limit, failed)} fails)` }),
+  };
 }
+
+/** If the next failure is further away than this factor, the loads in between are undecided. */
+const BRACKET_MAX = 1.2;
 
 const availabilityColumn = (fault: string, brief: string) =>
   column<OptionResult>(right(`Availability in ${fault}`, 7, { brief }), (option) => {

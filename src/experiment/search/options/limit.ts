@@ -1,5 +1,5 @@
 /**
- * The load limit of an option, by the search of `foretell limit` with few runs of one length.
+ * The load limit of an option, by the search of `foretell limit` with short runs of one length.
  *
  * That command follows each load until it has settled or is clearly an overload, and spends most of its time on that. A choice among
  * options does not turn on the last few percent.
@@ -23,7 +23,7 @@ import { loadOf } from '../../run/load.js';
 import type { Runner } from '../../run/runs.js';
 import { settingText } from '../../run/seeds.js';
 import { limitsMisses } from '../../run/simulate/hopeless-runs.js';
-import { GROWTH, LENGTH, SEEDS } from '../../verdict/constants.js';
+import { FLOOR, GROWTH, LENGTH, SEEDS } from '../../verdict/constants.js';
 import { hasOpenTimes } from '../../verdict/times/horizon.js';
 import { isOfWholeRun } from '../../verdict/trials.js';
 import { withChosenTimes } from '../../verdict/variants.js';
@@ -50,7 +50,6 @@ export interface Times {
   readonly length: Duration;
 }
 
-const PRECISION = 0.05;
 /** The times are chosen at this share of the load that saturates the busiest resource, but at no more than this multiple of the planned load. */
 const NEAR_LIMIT = { share: 0.8, factorMax: 20 };
 /** The operations of a run of a constant system. In this many, an overload of 5 % exceeds the queue that chance builds five times. */
@@ -72,7 +71,8 @@ export async function limitOf(
   const { slo, subject } = search;
   const settings = [...search.settings, { path: 'continue', value: 'false' }];
   const set = settings.map(settingText);
-  const request = { runs: SEEDS.min, ...study, slo, set, confidence: CONFIDENCE, precision: PRECISION };
+  // Fewer seeds leave a load undecided if a leader or the clients take other places in each.
+  const request = { runs: FLOOR.seeds, ...study, slo, set, confidence: CONFIDENCE };
   const fixed = [...settings, expecting(slo)];
   const found = await runLimit(
     { source: study.source, fixed, axis: undefined, request, isFollowUp: true, loadsOf },
