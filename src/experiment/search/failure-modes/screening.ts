@@ -154,7 +154,9 @@ const staysDown = (found: Found): boolean => missesByFar(found) && found.row.isC
 
 /** A shortened fault would end before a failover or a loss of data. */
 const isUneventful = ({ row, trial }: Found): boolean =>
-  trial.evaluator.runs[0]!.impact!.failover === undefined && !row.lostWrites?.value && !row.reasons.some(isOfSafety);
+  trial.evaluator.runs[0]!.impact!.failover === undefined &&
+  !row.lostWrites?.value &&
+  !row.reasons.some(isOfSafety);
 
 /** Whether the SLO holds with room to spare, or is missed by far. */
 function isClear(found: Found): boolean {

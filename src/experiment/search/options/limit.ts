@@ -70,7 +70,9 @@ export async function limitOf(
 ): Promise<Limit | undefined> {
   const { slo, subject } = search;
   const settings = [...search.settings, { path: 'continue', value: 'false' }];
-  const set = settings.map(settingText);
+  const set = settings
+    .filter((each) => each === settings.findLast(({ path }) => path === each.path))
+    .map(settingText);
   // Fewer seeds leave a load undecided if a leader or the clients take other places in each.
   const request = { runs: FLOOR.seeds, ...study, slo, set, confidence: CONFIDENCE };
   const fixed = [...settings, expecting(slo)];
