@@ -272,7 +272,8 @@ export function otherFailuresText(design: DesignResult): string | undefined {
     );
   const count = (...kinds: readonly FailureMode['kind'][]) =>
     harmful.filter(({ kind, isCritical }) => isCritical && kinds.includes(kind)).length;
-  const [points, groups] = [count('node lost', 'zone lost'), count('group unreachable')];
+  const points = count('node lost', 'zone lost');
+  const groups = count('group unreachable');
   const found = `The simulations found ${points} single ${points === 1 ? 'point' : 'points'} of failure and ${groups} hard ${groups === 1 ? 'dependency' : 'dependencies'}`;
   return next.length === 0
     ? found
