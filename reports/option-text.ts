@@ -58,7 +58,8 @@ function endsOf(
 ): readonly [Entry[], Entry[]] | undefined {
   const sorted = entries.toSorted((a, b) => (better === 'lower' ? a.value - b.value : b.value - a.value));
   const isAlike = (a: Entry, b: Entry) => a.low <= b.high && b.low <= a.high;
-  const [best, worst] = [sorted[0], sorted.at(-1)];
+  const best = sorted[0];
+  const worst = sorted.at(-1);
   if (best === undefined || worst === undefined || isAlike(best, worst)) return undefined;
   const near = (end: Entry, other: Entry) =>
     sorted.filter((each) => isAlike(each, end) && !isAlike(each, other));
