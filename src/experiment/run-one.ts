@@ -18,6 +18,7 @@ import { phasesOf } from './explain/phases.js';
 import { type CaseOutcome, runCase } from './hunt/case.js';
 import { generateScenario } from './hunt/generate.js';
 import { disturbanceOf } from './run/disturbance.js';
+import { faultSharesOf } from './run/fault-shares.js';
 import { impactOf, restoredAt } from './run/impact.js';
 import type { FinishedRun, PilotRun, Point, RunOptions } from './run/job.js';
 import { simulateOrContinue } from './run/open-runs.js';
@@ -112,6 +113,8 @@ export function evaluateRecord(
         record,
         options,
       ),
+      ...(scenario.plan?.hasFaultShares &&
+        record.stopped === undefined && { faultShares: faultSharesOf(scenario, record) }),
       ...(record.duringOutages && {
         duringOutages: record.duringOutages.map((each, i) =>
           summarise(outagesOf(scenario)[i]!.scenario, each, linearizableIn(models)),
@@ -124,14 +127,15 @@ export function evaluateRecord(
 
 function withImpact(summary: RunSummary, scenario: PlannedScenario, { timeSeries }: RunRecord): RunSummary {
   const { hasImpact, isChosen } = scenario.plan ?? {};
-  if (!(hasImpact || isChosen) || scenario.faults.length === 0) return summary;
+  const hasFaults = scenario.faults.length > 0;
+  if (!hasImpact && !(isChosen && hasFaults)) return summary;
   const all = seriesOf(timeSeries, quantilesOf(scenario));
   const bounded = scenario.expect.map((each) =>
     isStatistical(each) ? boundedSeries(withoutWindow(each), all) : undefined,
   );
   return {
     ...summary,
-    restoredAt: restoredAt(scenario, timeSeries, bounded),
+    ...(hasFaults && { restoredAt: restoredAt(scenario, timeSeries, bounded) }),
     ...(hasImpact && { impact: impactOf(scenario, timeSeries, bounded) }),
   };
 }

@@ -18,7 +18,7 @@ import { limitResult } from './limit.js';
 import { result } from './result.js';
 import { variant } from './study.js';
 
-const estimate = (description: string) =>
+export const estimate = (description: string) =>
   record(description, {
     value: numberOrNull('The mean over the runs, or null if a run has no finite value.'),
     ciLow: numberOrNull('Lower end of the 95 % confidence interval.'),
@@ -59,24 +59,40 @@ const failureMode = record(
     isIdle: mark(
       'Present if the fault affected nothing in the model. The verdict then says nothing about the design.',
     ),
+    isScreened: mark(
+      'Present if the row rests on one run, which missed the SLO by far or met it with room to spare. Its fault follows the warm-up at once. Other seeds, other times of the fault, later periods and unstated facts were not tested.',
+    ),
+    noRecoveryIn_s: number(
+      'Present in place of `recovery_s` if that one run ended this long after the start of the fault, before the SLO held again.',
+    ).exactOptional(),
+    atLightLoad: record(
+      'Present if the fault was shortened to `length_s`, and its recovery was not simulated. A run at a light load then had the whole fault, and missed the SLO until its end.',
+      {
+        load: number('That load, in operations per second.'),
+        length_s: number('How long that fault lasts. It outlasts every timer that could start a failover.'),
+        errors: number('The share of the operations during that fault that failed.'),
+      },
+    ).exactOptional(),
     replay: text('The command that repeats the runs, and searches for a remedy.'),
   },
+);
+
+export const objectives = list(
+  'The expectations in words.',
+  record('An expectation.', {
+    text: text('The expectation as written.'),
+    words: text('What it requires.'),
+    subject: text('The metric that it bounds, or the property that it checks.'),
+    series: text(
+      'The name of the recorded series that it bounds, if that differs from the metric.',
+    ).exactOptional(),
+  }),
 );
 
 export const designResult = record('Output of foretell report for a scenario file.', {
   kind: oneOf('The kind of result.', ['design']),
   ...provenance,
-  objectives: list(
-    'The expectations in words.',
-    record('An expectation.', {
-      text: text('The expectation as written.'),
-      words: text('What it requires.'),
-      subject: text('The metric that it bounds, or the property that it checks.'),
-      series: text(
-        'The name of the recorded series that it bounds, if that differs from the metric.',
-      ).exactOptional(),
-    }),
-  ),
+  objectives,
   run: result,
   limit: limitResult.exactOptional(),
   failureModes: list('The failure modes, the most harmful first.', failureMode),
@@ -91,3 +107,4 @@ export const designResult = record('Output of foretell report for a scenario fil
 
 export type DesignResult = TypeOf<typeof designResult>;
 export type FailureMode = TypeOf<typeof failureMode>;
+export type RunMean = FailureMode['errors'];
