@@ -74,6 +74,7 @@ const CHEAPEST = {
   'models/kit/engine': ['b-tree', 'credits', 'demand'],
   'models/kit/eviction': ['cache', 'memcached'],
   'models/kit/partitioners': ['algorithms', 'each', 'published'],
+  'models/maelstrom': ['scenario'],
   'models/messaging': ['delivery'],
   'models/messaging/queue': ['hunts', 'machine', 'rabbitmq'],
   'models/partitioning': ['sharded-store', 'sharded-store-rules'],
