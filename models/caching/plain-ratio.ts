@@ -13,6 +13,7 @@ import {
   type ParamsSpec,
   ratio,
   readsStoredValues,
+  writesBehind,
 } from '../../src/model/index.js';
 import { formerly } from '../kit/former.js';
 import { ASSUMED_KEYS, ASSUMED_MISS } from './refill.js';
@@ -47,6 +48,7 @@ export const beginsEmpty = (params: Readonly<Record<string, unknown>>, at: 'star
 /** The traits of all caches. `own` adds the rules for the parameters of one model. */
 export const cacheTraits = (own: DefaultRules = {}) => [
   readsStoredValues(hasPlainRatio),
+  writesBehind(({ writePolicy }) => writePolicy === 'behind'),
   defaultRules({
     waitsFor: ['upstream', 'versionStore'],
     needsKeys: (params, operation) =>

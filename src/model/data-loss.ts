@@ -1,4 +1,5 @@
 /** The measures through which a store reports lost writes to the expectation `rpo`. */
+import { defineTrait } from './extensions.js';
 import { count, duration } from './params.js';
 
 /**
@@ -10,6 +11,10 @@ export const dataLossMeasures = {
   'lost-writes': count('acknowledged writes that were lost'),
   'data-loss': duration('time from the first lost write to the loss (RPO)'),
 };
+
+/** Declares when the model acknowledges a write before its store has it. The store then cannot count all lost writes. */
+export const writesBehind =
+  defineTrait<(params: Readonly<Record<string, unknown>>) => boolean>('writes behind');
 
 export const DATA_LOSS: keyof typeof dataLossMeasures = 'data-loss';
 export const LOST_WRITES: keyof typeof dataLossMeasures = 'lost-writes';

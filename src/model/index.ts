@@ -39,7 +39,7 @@ export type {
   WorkOutcomes,
 } from './control-plane.js';
 export { FIRST_VERSION, hostsNodes, isSuccess, resizes, scalable } from './control-plane.js';
-export { dataLossMeasures } from './data-loss.js';
+export { dataLossMeasures, writesBehind } from './data-loss.js';
 export { type DefaultRules, defaultRules } from './defaults.js';
 export { type Called, type Demand, demand, type KeyOverlap, type Load, type MeansOf } from './demand.js';
 export { stageMeasures } from './end-to-end.js';

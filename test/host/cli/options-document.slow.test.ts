@@ -111,6 +111,42 @@ sweep: { size: { "<b>two": {}, four: { nodes.api.count: 4 } } }`,
   expect(textOf('api/report.html')).not.toContain('<b>two');
 });
 
+test('writes behind a cache, and reads through it, are not reported as safe', () => {
+  writeFileSync(
+    join(folder, 'cache.yaml'),
+    `duration: 4s
+nodes:
+  cache: { model: caching/cache, params: { upstream: db, capacity: 100, flushAfter: 1s } }
+  db: { model: replication/leader-follower, count: 3, params: { replication: sync } }
+clients:
+  app: { target: cache, arrivals: closed(think=100ms), operations: { read: 50%, write: 50% }, keys: uniform(5) }
+  admin: { target: db, arrivals: poisson(5/s), operations: { read: 50%, write: 50% }, keys: uniform(5) }
+faults: [ { at: 2s, for: 1s, crash: cache } ]
+sweep: { policy: { through: { nodes.cache.params.writePolicy: through }, behind: { nodes.cache.params.writePolicy: behind } } }`,
+  );
+  const [through, behind] = reportOf('cache.yaml', '--runs', '1', '--out', 'cache').variants;
+  expect(through.lostWrites.value).toBe(0);
+  expect(behind.lostWrites.unchecked).toMatch(/^cache acknowledges writes/);
+  expect(through.staleness.unchecked).toMatch(/^app calls no store directly/);
+});
+
+test('a growing backlog behind a fast response limits the load', () => {
+  writeFileSync(
+    join(folder, 'queue.yaml'),
+    `duration: 20s
+nodes:
+  api: { model: service, params: { cores: 1, operations: [ compute 4ms, publish jobs ] } }
+  jobs: { model: queue, params: { consumers: worker } }
+  worker: { model: service, params: { threads: 1, operations: [ wait 50ms ] } }
+clients: { users: { target: api, arrivals: poisson(10/s) } }
+expect: [ p99(users) < 100ms ]
+sweep: { workers: { one: {}, two: { nodes.worker.count: 2 } } }`,
+  );
+  const [one, two] = reportOf('queue.yaml', '--runs', '3', '--out', 'queue').variants;
+  expect(one.limit.held).toBeLessThanOrEqual(20);
+  expect(two.limit.held).toBeLessThanOrEqual(40);
+});
+
 test.each([
   ['different systems', '{ size: { two: {}, four: { nodes.api.count: 4 } } }', [], ['two', 'four']],
   [

@@ -4,6 +4,7 @@ import { WHOLE_SYSTEM } from '../../../analysis/cost.js';
 import type { OptionResult } from '../../../analysis/results/options.js';
 import { greatest } from '../../../kernel/collect.js';
 import { MILLISECOND } from '../../../kernel/time.js';
+import { writesBehind } from '../../../model/data-loss.js';
 import type { Expectation } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { accepts, type ScenarioFile } from '../../../scenario/source.js';
@@ -95,7 +96,7 @@ export async function runAsStated(
     ...(assumed && { assumed }),
     availability: availabilityIn(trial),
     lostWrites: lostWritesIn(trial, option),
-    staleness: stalenessIn(trial),
+    staleness: stalenessIn(trial, option),
     cost: cost
       ? { value: cost.value, ciLow: cost.ciLow, ciHigh: cost.ciHigh, unit: cost.unit }
       : { unchecked: 'the file states no prices' },
@@ -107,14 +108,15 @@ export async function runAsStated(
 const isStalenessInTime = (each: Expectation): each is Extract<Expectation, { kind: 'staleness' }> =>
   each.kind === 'staleness' && each.bound.unit === 'time';
 
+const isStore = ({ scenario, models }: Option['loaded'], group: string): boolean =>
+  scenario.nodes.some(({ name, model }) => name === group && models.get(model)?.kind === 'store');
+
 /** Observes what the file does not ask about. Behind a service, a check of staleness would slow down every run of a large system. */
 function measuring({ loaded, settings }: Option, source: ScenarioFile) {
-  const { scenario, models } = loaded;
+  const { scenario } = loaded;
   const given = [...scenario.expect, ...scenario.observe];
-  const isStore = (group: string) =>
-    scenario.nodes.some(({ name, model }) => name === group && models.get(model)?.kind === 'store');
   const ofReads = scenario.clients.flatMap(({ name, target }) =>
-    isStore(target) && !given.some((each) => isStalenessInTime(each) && each.client === name)
+    isStore(loaded, target) && !given.some((each) => isStalenessInTime(each) && each.client === name)
       ? `staleness(${name}) < 1h`
       : [],
   );
@@ -153,6 +155,10 @@ function availabilityIn({ scenario, evaluator: { runs } }: Trial): OptionResult[
 function lostWritesIn({ scenario, evaluator }: Trial, { loaded }: Option): OptionResult['lostWrites'] {
   if (scenario.faults.length === 0) return NO_FAULT;
   if (countingStoresOf(loaded).length === 0) return { unchecked: 'no model of the system counts them' };
+  const early = scenario.nodes.find(({ model, params }) =>
+    writesBehind.of(loaded.models.get(model))?.(params),
+  );
+  if (early) return { unchecked: `${early.name} acknowledges writes before a store has them` };
   const losses = lossesIn(evaluator.runs);
   if (losses.length === 0) return { unchecked: 'no store both acknowledged a write and survived the faults' };
   return {
@@ -162,10 +168,16 @@ function lostWritesIn({ scenario, evaluator }: Trial, { loaded }: Option): Optio
   };
 }
 
-function stalenessIn({ scenario, evaluator: { runs } }: Trial): OptionResult['staleness'] {
+function stalenessIn(
+  { scenario, evaluator: { runs } }: Trial,
+  { loaded }: Option,
+): OptionResult['staleness'] {
   const checks = checksOf(scenario);
-  if (!checks.some(isStalenessInTime))
-    return { unchecked: 'no client reads from a store directly, and the file has no bound on staleness' };
+  const other = scenario.clients.find(
+    ({ name, target }) =>
+      !isStore(loaded, target) && !checks.some((each) => isStalenessInTime(each) && each.client === name),
+  );
+  if (other) return { unchecked: `${other.name} calls no store directly, and has no bound on staleness` };
   const values = runs.flatMap(({ evaluations, informational }) =>
     [...evaluations, ...informational].flatMap(({ checked, value }, i) =>
       isStalenessInTime(checks[i]!) && checked > 0 && value !== undefined ? value : [],

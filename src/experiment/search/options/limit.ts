@@ -68,8 +68,7 @@ export async function limitOf(
   study: OptionStudy,
   runner: Runner,
 ): Promise<Limit | undefined> {
-  const { slo, subject } = search;
-  const settings = [...search.settings, { path: 'continue', value: 'false' }];
+  const { slo, subject, settings } = search;
   const set = settings
     .filter((each) => each === settings.findLast(({ path }) => path === each.path))
     .map(settingText);
