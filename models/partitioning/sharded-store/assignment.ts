@@ -33,8 +33,20 @@ export function slotOfKey(key: Json, { slots }: Pick<Params, 'slots'>): number {
   return remainder(high, low, slots);
 }
 
+/** The nodes of a group and its callers share one configuration. Each node has its own copy of the parameters. */
+const byMembers = new WeakMap<readonly NodeId[], Map<string, Durable>>();
+
 /** The initial configuration, in which every slot is held by its target nodes. */
 export function firstConfig(group: Group): Durable {
+  const { initialMembers, partitioner, virtualNodes, slots, replicas } = group.params;
+  return byMembers
+    .getOrInsertComputed(group.members, () => new Map())
+    .getOrInsertComputed([initialMembers, partitioner, virtualNodes, slots, replicas].join(), () =>
+      createFirstConfig(group),
+    );
+}
+
+function createFirstConfig(group: Group): Durable {
   const { params, members } = group;
   const nodes = members.length === 1 ? members : members.slice(1, 1 + memberCount(members.length, params));
   const layout = firstLayout(nodes, group);
@@ -90,7 +102,10 @@ export function slotTargets(layout: Layout, group: Group): readonly (readonly No
   };
   return [...ownersOf(partitioner, keys)].map((owner, slot) => {
     // Put the owner first explicitly. With bounded loads, it may not be the first node of the preference list.
-    const order = (key: ReturnType<typeof keyOf>) => new Set([owner, ...partitioner.order(key)]);
+    function* order(key: ReturnType<typeof keyOf>) {
+      yield owner;
+      for (const place of partitioner.order(key)) if (place !== owner) yield place;
+    }
     return replicasOf({ ...partitioner, order }, keys.at(slot), params.replicas).map(
       (place) => nodes.get(partitioner.members[place]!.id)!,
     );

@@ -13,10 +13,14 @@ interface Owners {
   readonly owners: readonly NodeId[];
 }
 
-export const ownersKnown = ({ version, views }: Config): Json => ({
-  version,
-  owners: views.map(({ owner }) => owner),
-});
+/** All callers that know a configuration share one map. */
+const byConfig = new WeakMap<Config, Json>();
+
+export const ownersKnown = (config: Config): Json =>
+  byConfig.getOrInsertComputed(config, ({ version, views }) => ({
+    version,
+    owners: views.map(({ owner }) => owner),
+  }));
 
 export const router = (group: Group): Router =>
   routerOf(ownersKnown(firstConfig(group).config) as unknown as Owners, group);
