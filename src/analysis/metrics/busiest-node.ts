@@ -34,15 +34,20 @@ export interface Loaded {
   isEven?: true;
   /** Set if each node takes the work of its own partitions, so that a difference needs no proof. */
   isPartitioned?: true;
+  /** Set if a job outlasts much of a piece. Chance then carries over from one fold to the next, and looks like a lasting difference. */
+  isCoarse?: true;
 }
 
 /** A period is cut into this many pieces. The first and the last form a fold, and so on, so that a failover is in all folds. */
 export const PIECES = 8;
 const FOLDS = PIECES / 2;
 
+/** Whether a piece of this period is shorter than as many jobs as there are pieces. */
+export const hasCoarsePieces = (period: number, job: number): boolean => period < PIECES * PIECES * job;
+
 /** The standard errors by which all runs together must show a difference between the nodes. */
 const ERRORS_MIN = 3;
-/** Against the expectation of an even load, the difference must be this many standard deviations of a single run. */
+/** Against the expectation of an even load, and with coarse pieces, the difference must be this many standard deviations of a single run. */
 const DEVIATIONS_MIN = 6;
 /** Loads without any noise still differ by the phase of their last job. */
 const ROUNDING = 0.001;
@@ -88,13 +93,14 @@ function foldsOf(steps: ArrayLike<number>): number[] {
 }
 
 /** The load of the busiest node, summed over the runs. It is 0 unless they show that it exceeds the mean. */
-export function busiestLoadOf({ loads, isEven, isPartitioned }: Loaded): number {
+export function busiestLoadOf({ loads, isEven, isPartitioned, isCoarse }: Loaded): number {
+  const isDoubted = isEven || isCoarse;
   const mean = sumOf(loads, (each) => each.mean);
   const least = sumOf(loads, (each) => each.validated) - mean;
   const most = sumOf(loads, (each) => each.highest) - mean;
   const noise = sumOf(loads, (each) => each.noise);
-  const byChance = Math.sqrt(noise) * (isEven ? DEVIATIONS_MIN * Math.sqrt(loads.length) : ERRORS_MIN);
-  const shrunk = isEven ? 0 : most * Math.sqrt(lastingShareOf(loads, noise));
+  const byChance = Math.sqrt(noise) * (isDoubted ? DEVIATIONS_MIN * Math.sqrt(loads.length) : ERRORS_MIN);
+  const shrunk = isDoubted ? 0 : most * Math.sqrt(lastingShareOf(loads, noise));
   const excess = least > (isPartitioned ? 0 : byChance) ? Math.sqrt(least * most) : shrunk;
   return excess > ROUNDING * mean ? mean + excess : 0;
 }
@@ -114,5 +120,6 @@ export const isKnownEven = (loaded: Loaded): boolean =>
 export function mergeLoads(target: Loaded, source: Loaded): void {
   if (source.loads.length > 0) target.loads = [...target.loads, ...source.loads];
   if (source.isEven) target.isEven = true;
+  if (source.isCoarse) target.isCoarse = true;
   if (source.isPartitioned) target.isPartitioned = true;
 }

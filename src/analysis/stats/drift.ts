@@ -4,7 +4,7 @@
  * The test for drift compares the rise of the troughs with the spread of their changes. In a steady state, these changes
  * nearly cancel out. Troughs ignore bursts and cycles that are shorter than a batch.
  */
-import { numbersFrom, sumOf } from '../../kernel/collect.js';
+import { median, numbersFrom, sumOf } from '../../kernel/collect.js';
 import { mean } from './interval.js';
 import { mser } from './warm-up.js';
 
@@ -112,6 +112,16 @@ export function shiftOf(other: readonly number[], settled: readonly number[], gr
 export function transientOf(levels: readonly number[], grain: number): number {
   const cut = mser(levels)?.discarded ?? 0;
   return shiftOf(levels.slice(0, cut), levels.slice(cut), grain) === 0 ? 0 : cut;
+}
+
+/**
+ * Whether no level stands out from the others, and no step or trend moves them. The noise is taken from the median change
+ * between neighbours, which neither of these raises.
+ */
+export function isLevel(levels: Levels, grain: number): boolean {
+  const noise = median(levels.slice(1).map((level, i) => Math.abs(level - levels[i]!)));
+  const range = Math.max(...levels) - Math.min(...levels);
+  return range <= Math.max(2 * grain, 2 * ERRORS_MIN * noise, SHIFT_MIN * median(levels));
 }
 
 function deviationOf(levels: readonly number[]): number {

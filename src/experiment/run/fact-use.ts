@@ -2,7 +2,7 @@
 
 import { OF_TRANSFER } from '../../analysis/cost.js';
 import { isRecorded, resultOf } from '../../analysis/observed.js';
-import { cellsIn, windowsIn } from '../../analysis/record/grid.js';
+import { cellsIn, type Grid, type Period, windowsIn } from '../../analysis/record/grid.js';
 import type { Cells, GaugeCell, Member, TimeSeries } from '../../analysis/record/time-series.js';
 import type { PodUse } from '../../analysis/results/pods.js';
 import type { RunRecord } from '../../analysis/run-record.js';
@@ -24,7 +24,15 @@ export interface FactUse {
 const UNUSED: FactUse = { load: 0, delay: 0 };
 const UNKNOWN: FactUse = { load: Infinity, delay: Infinity };
 
-export function useOfFact(group: string, watch: FactWatch, record: RunRecord): FactUse {
+/** The windows in which a use is counted, and their length. */
+interface Windows {
+  readonly grid: Grid;
+  readonly periods: readonly Period[];
+  readonly step: Duration;
+}
+
+/** @param isBrief whether the whole run counts as one window; its own are so short that chance would fill the busiest */
+export function useOfFact(group: string, watch: FactWatch, record: RunRecord, isBrief = false): FactUse {
   const { seenIn, unit, unfavourable } = watch;
   if (watch.event !== undefined) return timesOf(watch.event, group, record) > 0 ? UNKNOWN : UNUSED;
   if (seenIn === undefined) return UNKNOWN;
@@ -55,16 +63,23 @@ export function useOfFact(group: string, watch: FactWatch, record: RunRecord): F
     const free = freeMemory(watch.room, record.pods?.find((of) => of.group === group)?.memory);
     return { load: (unfavourable * peakOf(members)) / Math.max(1, free), delay: 0 };
   }
-  if (unit !== 'duration') return ofCapacity(watch, members, record.timeSeries);
+  const { grid } = record.timeSeries;
+  const windows = isBrief
+    ? { grid, periods: [{ from: 0, to: grid.duration }], step: grid.duration }
+    : { grid, periods: windowsIn(grid), step: grid.step };
+  if (unit !== 'duration') return ofCapacity(watch, members, windows);
   const counts = [
-    ...members.map(({ cells }) => perWindow(record.timeSeries, cells, ({ offered }) => offered)),
-    ...measures.filter(isOwn).map(({ cells }) => perWindow(record.timeSeries, cells, ({ count }) => count)),
+    ...members.map(({ cells }) => perWindow(windows, cells, ({ offered }) => offered)),
+    ...measures.filter(isOwn).map(({ cells }) => perWindow(windows, cells, ({ count }) => count)),
   ];
-  return ofTime(watch, counts, record.timeSeries);
+  return ofTime(watch, counts, windows, record.timeSeries);
 }
 
-const perWindow = <Cell>({ grid }: TimeSeries, cells: Cells<Cell>, read: (cell: Cell) => number): number[] =>
-  windowsIn(grid).map((window) => sumOf(cellsIn(grid, cells, window), read));
+const perWindow = <Cell>(
+  { grid, periods }: Windows,
+  cells: Cells<Cell>,
+  read: (cell: Cell) => number,
+): number[] => periods.map((window) => sumOf(cellsIn(grid, cells, window), read));
 
 /** The most jobs that one node has held. */
 const peakOf = (members: readonly Member[]): number =>
@@ -83,7 +98,7 @@ function freeMemory(room: number, memory: PodUse['memory']): number {
 function ofCapacity(
   { unit, ordinary, unfavourable }: FactWatch,
   members: readonly Member[],
-  series: TimeSeries,
+  windows: Windows,
 ): FactUse {
   const factor = (unit === 'count' ? 1 : ordinary) / unfavourable;
   const uses = members.map((member): FactUse => {
@@ -98,8 +113,8 @@ function ofCapacity(
         1,
         sumOf(all, ({ offered }) => offered),
       );
-    const busiest = Math.max(...perWindow(series, cells, ({ busy }) => busy));
-    return { load: (factor * busiest) / series.grid.step, delay: Math.max(0, peak - 1) * service };
+    const busiest = Math.max(...perWindow(windows, cells, ({ busy }) => busy));
+    return { load: (factor * busiest) / windows.step, delay: Math.max(0, peak - 1) * service };
   });
   return uses.reduce(greaterUse, UNUSED);
 }
@@ -108,16 +123,17 @@ function ofCapacity(
 function ofTime(
   { favourable, unfavourable }: FactWatch,
   counts: readonly number[][],
+  { periods, step }: Windows,
   series: TimeSeries,
 ): FactUse {
-  const sums = windowsIn(series.grid).map((_, i) => sumOf(counts, (each) => each[i]!));
+  const sums = periods.map((_, i) => sumOf(counts, (each) => each[i]!));
   const total = sumOf(sums);
   if (total === 0) return UNUSED;
   const clients = series.flows.filter(({ kind }) => kind === 'client');
   const operations = sumOf(clients, ({ cells }) => sumOf(cells, (cell) => cell?.due ?? 0));
   const spread = unfavourable - favourable;
   return {
-    load: (spread * Math.max(...sums)) / series.grid.step,
+    load: (spread * Math.max(...sums)) / step,
     delay: spread * Math.max(1, total / (operations || total)),
   };
 }

@@ -219,8 +219,9 @@ function heldAtPeak(scenario: Scenario): Scenario['clients'] {
 export function timeSettings(stated: Scenario, variant: PlannedScenario): Override[] {
   const open = stated.timing?.open ?? [];
   // The bounds apply until the recovery only as long as the duration is left out.
-  const { forced } = variant.plan ?? {};
-  const isChosen = variant.plan?.isChosen === true && !forced;
+  const { forced, isBrief } = variant.plan ?? {};
+  // With a stated warm-up, a brief duration would not be chosen again.
+  const isChosen = variant.plan?.isChosen === true && !forced && !isBrief;
   // With rates, `duration` is the period of the SLO.
   if (variant.timing?.recurring) return [];
   const time = (path: string, own: number, other: number, isOpen = false) =>

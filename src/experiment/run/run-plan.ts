@@ -12,6 +12,8 @@ import type { SplittingPlan } from './splitting.js';
 export interface RunPlan {
   /** Set once a pilot run has chosen the duration. */
   readonly isChosen?: true;
+  /** Set if that duration is far below the usual minimum, because the load is high; see `verdict/times/brief.ts`. */
+  readonly isBrief?: true;
   /** Set if the warm-up contains the file's own measured period, because this run continues it. */
   readonly isLater?: true;
   /** Set if the periods at these paths have been shortened to `period`, so that a run reaches their work. */

@@ -6,6 +6,7 @@
  */
 
 import type { ServedRead } from '../../analysis/history/version-order.js';
+import { hasCoarsePieces } from '../../analysis/metrics/busiest-node.js';
 import { auditProblems, countersIn, metersIn, stationsIn } from '../../analysis/metrics/of-record.js';
 import type { StationMetrics } from '../../analysis/metrics/station.js';
 import { createGrid, type Grid, measuredPeriod, narrowed } from '../../analysis/record/grid.js';
@@ -305,7 +306,7 @@ export class Run {
     return this.oneWindow?.borders ?? bordersOf(stated, this.options.seed);
   }
 
-  private recordOf(scenario: Scenario, grid: Grid, windowed: readonly Windowed[]): RunRecord {
+  private recordOf(scenario: PlannedScenario, grid: Grid, windowed: readonly Windowed[]): RunRecord {
     const { world, parts, models, preparation } = this;
     const { kernel, recorder } = world;
     const reached = this.reached!;
@@ -570,7 +571,7 @@ export const seedsOf = (seed: string, runs: number): readonly string[] =>
 function withModelFacts(
   record: TimeSeries,
   deployments: readonly DeploymentRecord[],
-  scenario: Scenario,
+  scenario: PlannedScenario,
   models: Models,
 ): readonly StationMetrics[] {
   const resources = record.resources.filter(({ station }) => station);
@@ -582,6 +583,8 @@ function withModelFacts(
     ...withChangingSize(station, resources[i]!.members.length, deployments),
     moments: known.get(station.group) ?? station.moments,
     ...evennessOf(station, scenario),
+    ...(scenario.plan?.isBrief &&
+      hasCoarsePieces(station.time, station.areas.busy / station.served) && { isCoarse: true }),
     ...(pulls(station) && { isPartitioned: true }),
   }));
 }

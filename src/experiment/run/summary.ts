@@ -165,7 +165,9 @@ export function summarise(
         recoveredAt: recoveryOf(scenario, record, endOfPlans(scenario, record)),
       }),
     effects: scenario.unstated?.map((each) => effectsOf(each, record, metrics)),
-    facts: scenario.unstated?.filter(isFact).map(({ group, watch }) => useOfFact(group, watch, record)),
+    facts: scenario.unstated
+      ?.filter(isFact)
+      .map(({ group, watch }) => useOfFact(group, watch, record, scenario.plan?.isBrief)),
     collected,
     evaluations,
     informational,

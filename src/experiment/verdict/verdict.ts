@@ -30,7 +30,8 @@ import { movedFaults } from './probes/moved-faults.js';
 import { realDay } from './probes/real-day.js';
 import { guardReasons, isAwaited, isFailure, type Outcome, verdictOfReason } from './reasons.js';
 import { repeated, sample } from './sample.js';
-import { chooseTimes, hasOpenTimes } from './times/horizon.js';
+import { outlasts } from './times/brief.js';
+import { chooseTimes, hasOpenTimes, insteadOfBrief } from './times/horizon.js';
 import {
   awaitsEpisode,
   costOf,
@@ -146,6 +147,10 @@ function* examine(first: Trial, inquiry: Inquiry): Procedure<Conclusion> {
   const isBelowFloor = ({ evaluator: { runs, floor } }: Trial) => !inquiry.isScreening && runs.length < floor;
   const hasFailed = (found: Findings) => firmReasonsOf(found, inquiry).some(isFailure);
   const sampled = yield* sample(first, inquiry, first.scenario.timing!.isContinued);
+  if (isTooBrief(sampled, inquiry)) {
+    const ordinary = yield* insteadOfBrief(first.scenario, inquiry.models, inquiry);
+    return yield* examine(yield* repeated(first, ordinary, inquiry), inquiry);
+  }
   const order = new Set(awaitsEpisode(sampled) ? [rareEpisodes, ...PROBES] : PROBES);
   const probes = [...order].filter(({ applies }) => applies(sampled));
   const results = sampled.evaluator.expectations().filter(isAwaited);
@@ -162,6 +167,13 @@ function* examine(first: Trial, inquiry: Inquiry): Procedure<Conclusion> {
   }
   const belowFloor = { runs: runs.length, operations: operationsOf(merged) };
   return { ...withFacts(found, isBelowFloor(measured) ? { belowFloor } : {}), end, isCutShort: false };
+}
+
+/** Whether brief runs show a sign of something slow. The verdict then begins again with ordinary runs, for which the probes are made. */
+function isTooBrief(measured: Trial, inquiry: Inquiry): boolean {
+  if (!measured.scenario.plan?.isBrief || !isComplete(measured)) return false;
+  const hasFailed = firmReasonsOf({ measured, followUp: {}, results: [] }, inquiry).some(isFailure);
+  return outlasts(measured) || (!hasFailed && PROBES.some(({ needsTime }) => needsTime?.(measured)));
 }
 
 function decisionOf(

@@ -50,3 +50,20 @@ test('after a failover in the middle, the busiest node has led for half of the t
   const loads = [nodeLoadsOf([leading(0), leading(1), leading(2)])];
   expect(busiestLoadOf({ loads })).toBeCloseTo(STEPS / 2);
 });
+
+test('with coarse pieces, chance that carries over is no imbalance, but a hot node is', () => {
+  const random = stream('coarse');
+  const runs = (hot: number) =>
+    times(10, () =>
+      nodeLoadsOf(
+        times(600, (node) => {
+          const draws = times(STEPS + 1, () => 0.2 * normal(random));
+          return times(STEPS, (i) => ((node === 0 ? hot : 1) + draws[i]! + draws[i + 1]!) / STEPS);
+        }),
+      ),
+    );
+  const even = runs(1);
+  expect(busiestLoadOf({ loads: even }) / 10).toBeGreaterThan(1.1);
+  expect(busiestLoadOf({ loads: even, isCoarse: true })).toBe(0);
+  expect(busiestLoadOf({ loads: runs(2), isCoarse: true }) / 10).toBeCloseTo(2, 0.7);
+});

@@ -1,7 +1,7 @@
 /** The tests on the levels of a stock, with exact shapes and with M/M/1 queues. */
 
 import { describe, expect, test } from 'vitest';
-import { driftOf, shiftOf, transientOf } from '../../../src/analysis/stats/drift.js';
+import { driftOf, isLevel, shiftOf, transientOf } from '../../../src/analysis/stats/drift.js';
 import { stream, times } from './experiments.js';
 import { late, levels } from './queue-levels.js';
 
@@ -75,4 +75,11 @@ test('a shift counts only beyond the grain, the noise and 5 % of the level', () 
 test('a transient ends where the level is reached, and a settled stock has none', () => {
   expect(transientOf([...around(5, 10), ...around(50, 50)], 1)).toBe(10);
   expect(transientOf(around(50, 60), 1)).toBe(0);
+});
+
+test('levels are level despite their noise, but not with a spike, a step or a trend', () => {
+  const changed = (by: (i: number) => number) => around(100).map((level, i) => level + by(i));
+  expect(isLevel(around(100), 0)).toBe(true);
+  for (const by of [(i: number) => (i === 17 ? 20 : 0), (i: number) => (i > 3 ? 20 : 0), (i: number) => i])
+    expect(isLevel(changed(by), 0)).toBe(false);
 });

@@ -46,6 +46,7 @@ export const distantLimits: Probe = {
     measured.scenario.timing!.isContinued &&
     hasLastingLoad(measured.scenario) &&
     (hasLeak(measured.evaluator.runs) || hasQuota(measured) || laterPeriods.applies(measured)),
+  needsTime: (measured) => hasLeak(measured.evaluator.runs) || hasQuota(measured),
   *run(found, inquiry) {
     let own = found;
     const { measured, continued = measured } = found;

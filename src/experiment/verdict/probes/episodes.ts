@@ -52,6 +52,9 @@ import { type Findings, firmReasonsOf, missedIn, type Probe, withFacts } from '.
 
 export const rareEpisodes: Probe = {
   applies: (measured) => isOfLongRun(measured) && episodesIn(measured).some(({ rate }) => rate.high > 0),
+  needsTime: (measured) =>
+    rareEpisodes.applies(measured) &&
+    (mayHideTrips(measured) || !rareIn(measured).every((each) => isOfTimer(each, measured))),
   run: testEpisodes,
 };
 
@@ -70,6 +73,12 @@ function* testEpisodes(found: Findings, inquiry: Inquiry): Procedure<Findings> {
   }
   return yield* weighed(all, calm, found, inquiry);
 }
+
+/** Whether an episode is the expiry of a timer. Any other may have milder and more frequent forms, as the longest garbage collection has. */
+const isOfTimer = ({ group, name }: Rated, { evaluator }: Trial): boolean =>
+  evaluator.runs.some(({ implied = [] }) =>
+    implied.some((each) => each.group === group && each.name === name && each.timer !== undefined),
+  );
 
 /** Whether the system fails by chance, and a threshold has counted none of that. A run has few health checks, for example. */
 function mayHideTrips(calm: Trial): boolean {

@@ -20,6 +20,8 @@ export interface Findings {
 /** Tries times other than those of the measured period with single runs, and confirms a miss on fresh seeds. */
 export interface Probe {
   applies(measured: Trial): boolean;
+  /** Whether the runs show a sign of something slow, so that brief ones cannot stand for ordinary ones; see `times/brief.ts`. */
+  readonly needsTime?: (measured: Trial) => boolean;
   run(found: Findings, inquiry: Inquiry): Procedure<Findings>;
 }
 

@@ -80,6 +80,13 @@ export const laterPeriods: Probe = {
     (!isComplete(measured) ||
       endsTooEarly(measured) ||
       needsAfter(measured, measured, pendingIn(measured), Infinity).length > 0),
+  needsTime: (measured) =>
+    laterPeriods.applies(measured) &&
+    (endsTooEarly(measured) ||
+      needsAfter(measured, measured, pendingIn(measured), Infinity).some(
+        ({ end, isPrecaution, subject }) =>
+          !isPrecaution || (subject !== undefined && end <= precautionReach(measured)),
+      )),
   run: continueRun,
 };
 
@@ -179,7 +186,9 @@ function needsAfter(measured: Trial, last: Trial, pending: readonly Reason[], re
   const next = aligned(duration + length);
   const filledAt = roundUp(Math.ceil(Math.min(...driftsOf(last).map(({ reachedAt }) => reachedAt))));
   // One short run may dip below saturation by chance, so the mean of the measured runs counts too.
+  // In the windows of a brief run, some node is always saturated, so `times/brief.ts` reads the utilisation instead.
   const mayBeOverloaded =
+    !scenario.plan?.isBrief &&
     !hasBacklog(last) &&
     longer <= Math.min(DAY, durationFor(FLOOR.work, last)) &&
     [measured, last].some(({ evaluator }) => evaluator.steadiness.stocks.isSaturated());

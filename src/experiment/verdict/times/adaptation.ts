@@ -18,19 +18,25 @@ import { isComplete, type Procedure, trialOf } from '../trials.js';
 
 /** Twice the time for which operations fail, because other seeds may take longer. It is 0 if the failures never end. */
 export function* adaptationTime(stated: PlannedScenario, models: Models): Procedure<Duration> {
-  const total = sumOf(stated.clients, ({ arrivals }) => rateOf(arrivals, 0) ?? 0);
-  if (total <= LIGHT_RATE) return 0;
-  const clients = stated.clients.map((group) => {
-    const rate = rateOf(group.arrivals, 0);
-    return rate
-      ? { ...group, arrivals: { kind: 'poisson', rate: (rate * LIGHT_RATE) / total } as const }
-      : group;
-  });
-  const light = { ...stated, clients, expect: [], observe: [], report: [] };
+  if (totalRateOf(stated) <= LIGHT_RATE) return 0;
+  const light = withLoad(stated, LIGHT_RATE);
   const longest = roundUp(Math.max(LENGTH.withoutRate, 2 * slowestTimerOf({ scenario: stated, models })));
   const rough = yield* timeWithin(longest, light, models);
   // The windows of a long run are wide, and every second of warm-up is costly at the full load.
   return rough > 0 && 2 * rough < longest ? (yield* timeWithin(2 * rough, light, models)) || rough : rough;
+}
+
+const totalRateOf = ({ clients }: PlannedScenario): number =>
+  sumOf(clients, ({ arrivals }) => rateOf(arrivals, 0) ?? 0);
+
+/** The same system without expectations, and with this many operations per second from the groups that state a rate. */
+export function withLoad(stated: PlannedScenario, load: number): PlannedScenario {
+  const total = totalRateOf(stated);
+  const clients = stated.clients.map((group) => {
+    const rate = rateOf(group.arrivals, 0);
+    return rate ? { ...group, arrivals: { kind: 'poisson', rate: (rate * load) / total } as const } : group;
+  });
+  return { ...stated, clients, expect: [], observe: [], report: [] };
 }
 
 function* timeWithin(duration: Instant, light: PlannedScenario, models: Models): Procedure<Duration> {

@@ -34,6 +34,7 @@ export function withEqualPeriods(
     };
     return withTimes(own, times, {
       isChosen: true,
+      ...(chosen.every(({ plan }) => plan?.isBrief) && { isBrief: true }),
       ...(outage && { outage: { from: outage.from + shiftOf(i), to } }),
     });
   });

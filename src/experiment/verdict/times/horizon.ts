@@ -54,6 +54,7 @@ import {
   trialOf,
 } from '../trials.js';
 import { adaptationTime } from './adaptation.js';
+import { briefPeriod } from './brief.js';
 import {
   hasSettled,
   lastChangeOf,
@@ -98,7 +99,7 @@ export function* chooseTimes(
   }
   const chosen =
     startOfChanges(stated) === undefined
-      ? steadyPeriod(stated, yield* settling(stated, models), purpose)
+      ? ((yield* briefPeriod(stated, models)) ?? (yield* ordinaryPeriod(stated, models, purpose)))
       : yield* periodOfChanges(yield* withStart(stated, models, purpose), models);
   // Reading the pilot run costs nothing in its own thread, whereas another would have to replay it.
   if (chosen.duration <= (earlierRun(chosen, stated.seed)?.endedAt ?? 0))
@@ -153,6 +154,22 @@ function* warmUpWithin(stated: PlannedScenario, models: Models): Procedure<Insta
 }
 
 // A constant system
+
+/** Chooses the times anew for a scenario whose brief runs have shown something slow. */
+export const insteadOfBrief = (
+  brief: PlannedScenario,
+  models: Models,
+  purpose: Purpose,
+): Procedure<PlannedScenario> =>
+  ordinaryPeriod(withTimes(brief, { open: ['duration', 'warmUp'] }, { isBrief: undefined }), models, purpose);
+
+function* ordinaryPeriod(
+  stated: PlannedScenario,
+  models: Models,
+  purpose: Purpose,
+): Procedure<PlannedScenario> {
+  return steadyPeriod(stated, yield* settling(stated, models), purpose);
+}
 
 function* settling(stated: PlannedScenario, models: Models): Procedure<Pilot> {
   const adapted =
