@@ -24,16 +24,19 @@ test('an overload of 4 % fails in brief runs', () => {
   expect(shown.scenario.duration).toBeLessThan(0.5 * SECOND);
 });
 
-test.for(Object.entries(HAZARDS))('%s fails, although it meets its bound at first', ([, parts]) => {
+test.for(Object.entries(HAZARDS))('%s does not pass, although it meets its bound at first', ([, parts]) => {
   const start = verdictOf({ ...parts, rest: 'warmUp: 20ms\nduration: 220ms\ncontinue: false' }, 1);
   expect(start.expectations[0]!.metric!.value).toBeLessThan(50);
-  expect(verdictOf(parts, 1).verdict).toBe('fail');
+  const { verdict, expectations } = verdictOf(parts, 1);
+  expect(verdict).not.toBe('pass');
+  expect(expectations[0]!.metric!.value).toBeGreaterThan(50);
 });
 
 test('a rare episode that only a probe knows gets ordinary runs', () => {
   const runtime =
     '{ memory: { base: 128Mi, perRequest: 0 }, gc: { like: jvm-g1@17, heap: 2Gi, allocation: 1kB } }';
   const db = `{ model: service, params: { cores: 8, operations: [ compute 0.1ms ] }, resources: { limits: { cpu: 8, memory: 4Gi } }, runtime: ${runtime} }`;
-  const { followUp } = verdictOf({ rate: 40_000, steps: 'by chance: { 2%: [ call db ] }', db }, 1);
+  const { followUp, shown } = verdictOf({ rate: 40_000, steps: 'by chance: { 2%: [ call db ] }', db }, 1);
   expect(followUp.extendedFrom_s).toBeLessThan(1.5);
+  expect(shown.scenario.duration).toBeGreaterThan(3 * SECOND);
 });

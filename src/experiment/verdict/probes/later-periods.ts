@@ -185,16 +185,9 @@ function needsAfter(measured: Trial, last: Trial, pending: readonly Reason[], re
     return [...(last === measured && isGrowing(last) ? [{ end: longer }] : []), ...coming];
   const next = aligned(duration + length);
   const filledAt = roundUp(Math.ceil(Math.min(...driftsOf(last).map(({ reachedAt }) => reachedAt))));
-  // One short run may dip below saturation by chance, so the mean of the measured runs counts too.
-  // In the windows of a brief run, some node is always saturated, so `times/brief.ts` reads the utilisation instead.
-  const mayBeOverloaded =
-    !scenario.plan?.isBrief &&
-    !hasBacklog(last) &&
-    longer <= Math.min(DAY, durationFor(FLOOR.work, last)) &&
-    [measured, last].some(({ evaluator }) => evaluator.steadiness.stocks.isSaturated());
   const drifts = isDrifting(measured, last, reach);
   const unsettled = [
-    ...(mayBeOverloaded ? [longer] : []),
+    ...(mayBeOverloaded(measured, last, longer) ? [longer] : []),
     ...(drifts ? [longer > reach && filledAt < reach ? around(filledAt) : longer] : []),
     // The effect of a change may be over before the end of a longer run.
     ...(last === measured && (!drifts || changesOf(scenario).length > 0) && isUnusual(measured)
@@ -239,6 +232,17 @@ function needsAfter(measured: Trial, last: Trial, pending: readonly Reason[], re
     ...precautions.map((each): Need => ({ ...each, isPrecaution: true })),
   ];
 }
+
+/**
+ * Whether a slight overload may hide in the noise, and a run until `end` is affordable. In the windows of a brief run, some node
+ * is always saturated, so `times/brief.ts` reads the utilisation instead.
+ */
+const mayBeOverloaded = (measured: Trial, last: Trial, end: Instant): boolean =>
+  !measured.scenario.plan?.isBrief &&
+  !hasBacklog(last) &&
+  end <= Math.min(DAY, durationFor(FLOOR.work, last)) &&
+  // One short run may dip below saturation by chance, so the mean of the measured runs counts too.
+  [measured, last].some(({ evaluator }) => evaluator.steadiness.stocks.isSaturated());
 
 /** The periods after `reached` that show the rest of a load that ends, and the changes during it. */
 function untilLoadEnds(scenario: Scenario, reached: Instant, around: (at: Instant) => Instant): Need[] {

@@ -114,7 +114,7 @@ function isTimeless(light: Trial, warmUp: Instant): boolean {
     light.evaluator.steadiness.stocks
       .all()
       .every(({ kind, levels, grain }) =>
-        isLevel(levels.slice(Math.floor(warmUp / step)), kind === 'failures' ? grainOfFailures : grain),
+        isLevel(levels.slice(Math.ceil(warmUp / step)), kind === 'failures' ? grainOfFailures : grain),
       )
   );
 }
