@@ -65,7 +65,7 @@ export function useOfFact(group: string, watch: FactWatch, record: RunRecord, is
   }
   const { grid } = record.timeSeries;
   const windows = isBrief
-    ? { grid, periods: [{ from: 0, to: grid.duration }], step: grid.duration }
+    ? { grid, periods: [{ from: 0, to: grid.duration }], step: Number(grid.duration) }
     : { grid, periods: windowsIn(grid), step: grid.step };
   if (unit !== 'duration') return ofCapacity(watch, members, windows);
   const counts = [

@@ -1,6 +1,7 @@
 /** The verdicts of large systems: brief runs agree with ordinary ones, and pass nothing that needs more time to fail. */
 
 import { expect, test } from 'vitest';
+import { isUnmet } from '../../../src/experiment/verdict/bounds/strain.js';
 import { SECOND } from '../../../src/kernel/time.js';
 import { decided } from '../../support/decided.js';
 import { HAZARDS, large, models } from './large-systems.js';
@@ -29,7 +30,7 @@ test.for(Object.entries(HAZARDS))('%s does not pass, although it meets its bound
   expect(start.expectations[0]!.metric!.value).toBeLessThan(50);
   const { verdict, expectations } = verdictOf(parts, 1);
   expect(verdict).not.toBe('pass');
-  expect(expectations[0]!.metric!.value).toBeGreaterThan(50);
+  expect(isUnmet(expectations[0]!)).toBe(true);
 });
 
 test('a rare episode that only a probe knows gets ordinary runs', () => {
