@@ -18,6 +18,7 @@ test.for([
   ['a fault', { rest: 'faults: [ { at: 0s, crash: api/1 } ]' }],
   ['a stated warm-up', { rest: 'warmUp: 1s' }],
   ['a bound on a maximum', { bound: 'max(users) < 1s' }],
+  ['a bound on the busiest node', { bound: 'utilisation(api) < 60%' }],
   ['a bound with a window', { bound: 'p99(users) < 50ms in every 1s' }],
 ] as const)('the file alone rules out brief runs for %s', ([, parts]) => {
   expect(briefPeriod(large(parts), models).next()).toEqual({ done: true, value: undefined });

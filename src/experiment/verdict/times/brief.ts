@@ -76,6 +76,8 @@ function isSteadyQuestion(stated: Scenario): boolean {
     timing!.isContinued &&
     expect.some(isOfWholeRun) &&
     [...expect, ...observe].every((each) => isOfWholeRun(each) || each.kind === 'cost') &&
+    // Each node gets too few requests to show which one is the busiest.
+    !expect.some((each) => each.kind === 'bound' && each.metric.kind === 'utilisation') &&
     faults.length === 0 &&
     regularWork(stated).length === 0 &&
     !mayResize(stated)
