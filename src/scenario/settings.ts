@@ -22,7 +22,6 @@ import {
 import { isNull, join, quoted, received } from '../language/section.js';
 import { didYouMean, oneOf } from '../language/suggest.js';
 import { chosenAlternative } from './alternatives.js';
-import { TOP } from './keys/top.js';
 import { type Copies, copiesIn } from './places/stacks.js';
 import { withoutExtensions } from './sharing/keys.js';
 import { usesIn, VARS, variableAt, variablesIn, withVariables } from './sharing/variables.js';
@@ -262,7 +261,7 @@ function sharingProblems(root: Node, [first, second]: readonly Step[], path: str
   const names = entriesIn(childOf(root, VARS)).map((entry) => entry.key);
   if (key === 'include' || key === 'extends')
     return wrong(path, offset, 'a setting of the scenario', quoted(key), `write ${key} in a file`);
-  if (second === undefined && names.includes(key) && !Object.hasOwn(TOP, key))
+  if (second === undefined && names.includes(key) && childOf(root, key) === undefined)
     return wrong(path, offset, 'the full path of a variable', quoted(key), `did you mean ${VARS}.${key}?`);
   if (key !== VARS || names.includes(second?.key ?? '')) return undefined;
   const known = names.map((name) => `${VARS}.${name}`);

@@ -17,15 +17,26 @@ const { POLICY } = await importSource('reports/pages/html.ts');
 const { STYLE } = await importSource('reports/pages/html-style.ts');
 const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
 
-/** Leaves out the layouts of Vega that no built-in chart uses: maps, graphs, trees and word clouds. */
+/** Leaves out the transforms of Vega that no built-in chart uses, such as maps, graphs, trees and regressions. */
 const withoutLayouts = {
   name: 'without-layouts',
   setup({ onResolve, onLoad }) {
-    const filter = /^vega-(geo|force|hierarchy|wordcloud)$/;
+    const filter = /^vega-(geo|force|hierarchy|wordcloud|voronoi|crossfilter|regression|label)$/;
     onResolve({ filter }, ({ path }) => ({ path, namespace: 'empty' }));
     onLoad({ filter, namespace: 'empty' }, () => ({ contents: 'export {}' }));
   },
 };
+
+/** The page cannot load programs, so it never runs one. */
+const withoutPrograms = {
+  name: 'without-programs',
+  setup({ onLoad }) {
+    onLoad({ filter: /sim[\\/]programs[\\/]programs\.ts$/ }, () => ({
+      contents: 'export class Programs {}',
+    }));
+  },
+};
+
 const { outputFiles, metafile } = await build({
   entryPoints: {
     main: 'src/host/page/main.ts',
@@ -42,7 +53,7 @@ const { outputFiles, metafile } = await build({
   outdir: 'dist',
   write: false,
   metafile: true,
-  plugins: [withoutLayouts],
+  plugins: [withoutLayouts, withoutPrograms],
 });
 
 /** esbuild escapes `</script`, but not `<!--`, which also changes where a script element ends. */

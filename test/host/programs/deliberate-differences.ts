@@ -69,6 +69,8 @@ const STUBS = {
   'process.stdin#': `${OF_EMITTERS} ${OF_STREAMS} ${OF_SOCKETS} write`,
   'process.stdout#': `${OF_STREAMS} ${OF_SOCKETS}`,
   'querystring.': 'unescapeBuffer',
+  'readline.': 'Interface clearLine clearScreenDown cursorTo emitKeypressEvents moveCursor',
+  'readline/promises.': 'Interface Readline',
   'stream.': 'duplexPair',
   'stream.Duplex.': 'fromWeb toWeb',
   'stream.Readable.': 'fromWeb toWeb',

@@ -186,7 +186,7 @@ const MODULES: Readonly<Record<string, () => object>> = {
   'path/posix': () => builtin('path'),
   perf_hooks: () => ({ performance: globalThis.performance }),
   querystring: () => borrowed(native.querystring, words('decode encode escape parse stringify unescape')),
-  readline: () => readlineModule(builtin),
+  readline: () => ({ ...readlineModule(builtin), promises: builtin('readline/promises') }),
   'readline/promises': () => readlineModule(builtin),
   stream: () => builtin('buffer') && streamModule(),
   'stream/promises': () => Reflect.get(builtin('stream'), 'promises'),
