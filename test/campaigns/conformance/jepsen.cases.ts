@@ -36,10 +36,10 @@ const EXTRACTORS: { readonly [name: string]: (map: Readonly<Record<string, Json>
 describe('labelled histories of Jepsen and Maelstrom', () => {
   const cases: readonly Case[] = JSON.parse(readFileSync(CASES, 'utf8')).cases;
 
-  it('has cases for all of their checkers but four', () => {
+  it('has cases for all of their checkers but five', () => {
     const names = new Set(cases.map(({ checker }) => checker.split(' ')[0]));
     expect(COUNTING_CHECKER_NAMES.filter((name) => !names.has(name) && !(name in DELIVERY_CHECKERS))).toEqual(
-      ['comments', 'bank', 'kafka', 'lag'],
+      ['comments', 'bank', 'kafka', 'echo', 'lag'],
     );
   });
 
