@@ -103,8 +103,7 @@ export function createProcess(builtin: (name: string) => unknown): object {
         return true;
       },
     });
-  const withoutInput = () =>
-    stubs('process.stdin (without protocol: maelstrom)', `${OF_SOCKETS} ${EMITTER_METHODS}`);
+  const withoutInput = () => stubs('process.stdin', `${OF_SOCKETS} ${EMITTER_METHODS}`);
   defineLazy(process, 'stdout', output(1), true);
   defineLazy(process, 'stderr', output(2), true);
   defineLazy(process, 'stdin', () => (system.isOnStdio ? stdinOf(builtin) : withoutInput()), true);
