@@ -118,7 +118,11 @@ describe('the commands', () => {
 
   test.each([
     ['sweep', { set: ['nodes.api.count=1,2'] }, /./],
-    ['compare', { secondScenario: SMALL.replace('20ms', '10ms') }, /p50 latency of users: 12 ms versus 22 ms/],
+    [
+      'compare',
+      { secondScenario: SMALL.replace('20ms', '10ms') },
+      /p50 latency of users: 12 ms versus 22 ms/,
+    ],
     ['size', { vary: ['nodes.api.count=1..3'], set: ['clients.users.arrivals=poisson(60/s)'] }, /\b2\b/],
     ['limit', {}, /\b[34]\d(\.\d+)?\/s/], // one thread serves at most 50/s
   ])('%s answers with a chart', async (name, inputs, answer) => {
