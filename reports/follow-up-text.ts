@@ -46,6 +46,19 @@ export const periodText = (
     .join('; ');
 };
 
+/** The size and the error of the cell that was simulated, as a clause. Of several periods, it describes the smallest cell. */
+export function cellText(periods: readonly (RunPeriod | undefined)[]): string | undefined {
+  const cells = periods.flatMap((period) => period?.cell ?? []);
+  if (cells.length === 0) return undefined;
+  const largest = (key: keyof (typeof cells)[number]) => Math.max(...cells.map((cell) => cell[key] ?? -1));
+  const points = Number((100 * largest('failureError')).toPrecision(2));
+  const check =
+    largest('latencyError') < 0
+      ? ''
+      : `, which differs from short runs at full size by ${Math.ceil(100 * largest('latencyError'))} % in latency${points >= 0.001 ? ` and ${points} points in failures` : ''}`;
+  return `scaled up from a cell with 1/${Number(largest('factor').toPrecision(3))} of the load${check}`;
+}
+
 export const rareText = (episode: TestedEpisode): string =>
   episode.name === 'collapse'
     ? `a queue at ${episode.group} that chance builds up takes the system down for good after about ${roughTime(episode.every_s)}`

@@ -13,6 +13,7 @@ import {
   type Process,
   type Request,
   type Router,
+  sharded,
   withChanges,
 } from '../../src/model/index.js';
 import { formerly } from '../kit/former.js';
@@ -94,6 +95,7 @@ export const cache: Model<Server> = {
     'memcached@1.6': { threads: 4, maxMessageSize: '1MiB' },
   },
   traits: [
+    sharded({ coordinators: 0 }),
     ...cacheTraits({ events: () => MESSAGE_SIZE_EVENTS }),
     broadcasts({ retains: false, perSubscriber: ({ service }) => service() }),
   ],

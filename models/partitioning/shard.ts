@@ -16,6 +16,7 @@ import {
   type Model,
   orNone,
   type Request,
+  sharded,
   share,
   withChanges,
 } from '../../src/model/index.js';
@@ -98,7 +99,7 @@ const model: Model<Shard> = {
   callees: [],
   measures: { hit: share('reads served from the cache') },
   assumes: () => ({ never: ['crash', 'message-altered', 'record-lost'] }),
-  traits: [servesItemsAt('threads')],
+  traits: [sharded({ coordinators: 0 }), servesItemsAt('threads')],
   resources: ({ threads, queueLimit }) => ({ threads: { servers: threads, queueLimit } }),
   appliesWhen: { cacheService: { cacheKeys: { above: 0 } } },
   demand: {

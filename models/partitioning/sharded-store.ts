@@ -29,6 +29,7 @@ import {
   type NodeId,
   type NodeView,
   SECOND,
+  sharded,
 } from '../../src/model/index.js';
 import { withCapacityParams } from '../kit/capacity.js';
 import { withEngine } from '../kit/engine/store.js';
@@ -79,7 +80,7 @@ const withoutEngine = withCapacityParams<ShardedStore>({
     get: ({ slots }, key) => ({ value: Array.from(slots.values(), ({ machine }) => lookUp(machine, key)) }),
     count: ({ slots }) => [...slots.values()].reduce((sum, { machine }) => sum + machine.data.size, 0),
   },
-  traits: [defaultRules({ events: () => ({ slots: EXCESS_SLOTS }) })],
+  traits: [sharded({ coordinators: 1 }), defaultRules({ events: () => ({ slots: EXCESS_SLOTS }) })],
   countMax: 1000,
   params,
   callees: [],

@@ -11,7 +11,7 @@
  * All other settings guarantee only that replicas converge once they can communicate (`converges`), given anti-entropy.
  */
 
-import { carriesResponse, defaultRules } from '../../src/model/index.js';
+import { carriesResponse, defaultRules, sharded } from '../../src/model/index.js';
 import { takeConnection, withCapacityParams } from '../kit/capacity.js';
 import { itemsIn, withEngine } from '../kit/engine/store.js';
 import { startSync } from '../kit/group-commit.js';
@@ -150,6 +150,7 @@ const withoutEngine = withCapacityParams<Leaderless>({
   quorum: ({ r, w }) => Math.max(r, w),
   assumes,
   traits: [
+    sharded({ coordinators: 0 }),
     defaultRules({
       events: ({ like }) => ({
         // In Cassandra, each client chooses these as its consistency level.

@@ -13,6 +13,7 @@ import {
   type Model,
   type NodeView,
   type Router,
+  sharded,
 } from '../../src/model/index.js';
 import { MESSAGE_SIZE_EVENTS, rejectsSize } from '../kit/message-size.js';
 import { PROTOCOL_STATE } from '../kit/protocol-state.js';
@@ -83,6 +84,7 @@ export const log: Model<Log> = {
   isRecovering: ({ replicas, self }) =>
     [...replicas.values()].some(({ partition }) => partition.recovering.includes(self)),
   traits: [
+    sharded({ coordinators: 0 }),
     defaultRules({
       events: ({ topics }) => ({ partitions: !topics && IDLE, nodeTimeout: FENCED, ...MESSAGE_SIZE_EVENTS }),
     }),

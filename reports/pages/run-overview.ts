@@ -9,7 +9,7 @@ import { leadBudget } from '../charts/error-budget.js';
 import { isViolation, leadBound } from '../charts/expectation.js';
 import { joinedRange } from '../charts/text.js';
 import { causeText, caveatText, formatterOf, laterText, variesByRun } from '../expectation-reason.js';
-import { lateFailureText, notReachedText, periodText, rareTexts } from '../follow-up-text.js';
+import { cellText, lateFailureText, notReachedText, periodText, rareTexts } from '../follow-up-text.js';
 import { reasonFact, reasonText, warningTexts } from '../reason-text.js';
 import { sqlErrorTexts } from '../sql-error-text.js';
 import { steadinessText } from '../steadiness-text.js';
@@ -43,6 +43,7 @@ export function verdictOverview(data: Judged): Overview {
       result.errorBudgets
         ? 'each simulates the steady state, and every cause once'
         : result.period && periodText(result.period, result.followUp),
+      cellText([result.period]),
     ]
       .filter(Boolean)
       .join('; '),

@@ -1,7 +1,7 @@
 /** Composes the page of every study. The study supplies its headline, findings and tables. */
 
 import { contentsOf, type Study } from '../../src/analysis/results/variants.js';
-import { withPeriods } from '../follow-up-text.js';
+import { cellText, withPeriods } from '../follow-up-text.js';
 import { assumedTexts, assumedTextsOfVariants } from './assumed.js';
 import { basisOf, type Overview, type ResultPage, remark, resultPage } from './overview.js';
 import { type Drawn, questionText, type Remark } from './page.js';
@@ -23,13 +23,20 @@ export function studyPage(
   const { variants, answer } = contentsOf(result);
   // A search may test a value again, with longer runs.
   const latest = [...new Map(variants.map((each) => [each.text, each])).values()];
+  const shown = answer ? [answer] : latest;
   const overview = {
     question: questionText(result),
     checks: [],
     ...own,
     findings: [...own.findings, ...ifAny('Traffic', result.traffic)],
     assumed: assumed ? assumedTexts(assumed) : assumedTextsOfVariants(variants, result.a ? 'in' : 'at'),
-    basis: [withPeriods(basisOf(result), answer ? [answer] : latest), ...samples].join('; '),
+    basis: [
+      withPeriods(basisOf(result), shown),
+      ...samples,
+      cellText(shown.map(({ period }) => period)) ?? [],
+    ]
+      .flat()
+      .join('; '),
     rerun,
     files,
   };

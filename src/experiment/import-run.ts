@@ -25,7 +25,10 @@ const EVENTS_MAX = 5_000_000;
 
 export function importRun(stated: Scenario, models: Models): Simulation {
   const { seed } = stated;
-  const chosen = runProcedureHere(chooseTimes({ ...stated, maxEvents: EVENTS_MAX }, models), models);
+  const chosen = runProcedureHere(
+    chooseTimes({ ...stated, maxEvents: EVENTS_MAX }, models, { needsFullSize: true }),
+    models,
+  );
   const scenario = withWarmUp(chosen, models, [seed]);
   const { record } = simulateOrContinue(scenario, models, { seed, histories: 'needed', isShown: false });
   const metrics = metricsOfRun(scenario, record);

@@ -277,7 +277,8 @@ async function runSeeds(
   const advanced: ClockListener = ({ now }) => {
     if (++reports <= REPORTS_REPEATED) reached = Math.max(reached, now);
   };
-  const point = { ...loaded, name: file };
+  const purpose = { needsFullSize: request.isReplay };
+  const point = { ...loaded, ...purpose, name: file };
   const early = hasFixedRuns && seeds.length > SEEDS.min ? [] : seeds.slice(1, SEEDS.min);
   const ahead = runAhead(point, early, runner);
   // The last pilot run is often the run that the report shows, unless it leaves the faults or the expectations out.
@@ -291,7 +292,8 @@ async function runSeeds(
     return simulateHere && collect({ ...point, scenario }).experiment.simulate;
   };
   const scenario =
-    (await runProcedure(chooseTimes(loaded.scenario, loaded.models), point, runner, keep)) ?? loaded.scenario;
+    (await runProcedure(chooseTimes(loaded.scenario, loaded.models, purpose), point, runner, keep)) ??
+    loaded.scenario;
   ahead(scenario);
   await runVariant({ ...point, scenario, simulateHere }, { seeds, collect, advanced }, runner);
   ahead();

@@ -11,16 +11,18 @@ import type { Fact, InnerFact } from './facts.js';
 import type { CallResult, NodeId, RequestSpec } from './message.js';
 import type { Callee } from './policy.js';
 import type { Process } from './process.js';
+import type { Scaling } from './scaling.js';
 import type { StructuredSpec } from './structured.js';
 
 /**
  * The definition of one parameter. The field `none` is set by {@link orNone}, and is the value that turns the feature
- * off. `withChanges` sets the field `changes`, and `asFact` the field `fact`.
+ * off. `withChanges` sets the field `changes`, `asFact` the field `fact`, and `scalesWith` the field `scales`.
  */
 export type ParamSpec = KindSpec & {
   readonly none?: number;
   readonly changes?: readonly Change[];
   readonly fact?: Fact;
+  readonly scales?: Scaling;
   /** The facts within a structured parameter, by their paths, such as `disk.iops`. */
   readonly innerFacts?: Readonly<Record<string, InnerFact>>;
   /** The value that a built-in model had by default up to the release `until` of Foretell. Its replay files keep it. */

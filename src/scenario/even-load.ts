@@ -17,11 +17,14 @@ export const evenlyLoadedIn = cached(
     new Set(
       scenario.faults.length > 0 || scenario.regions !== undefined
         ? []
-        : scenario.nodes
-            .filter((group) => hasAlikeNodes(group, scenario) && isCalledEvenly(group.name, scenario))
-            .map(({ name }) => name),
+        : scenario.nodes.filter(({ name }) => isSpreadEvenly(name, scenario)).map(({ name }) => name),
     ),
 );
+
+/** Whether the callers of a group treat its nodes alike, whatever the key of a request is. */
+export const isSpreadEvenly = (name: string, scenario: Scenario): boolean =>
+  scenario.nodes.some((group) => group.name === name && hasAlikeNodes(group, scenario)) &&
+  isCalledEvenly(name, scenario);
 
 /** Nodes differ by their partitions, by their machines, or by a callee with which each of them stays. */
 function hasAlikeNodes(group: NodeGroup, scenario: Scenario): boolean {

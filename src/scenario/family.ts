@@ -1,6 +1,7 @@
 /** Defines families of models, and looks up their models, keywords and datasets. */
 
 import { isRecorded, type Observed } from '../analysis/observed.js';
+import type { RunRecord } from '../analysis/run-record.js';
 import { cached } from '../kernel/cached.js';
 import type { AnyProcess } from '../language/arrivals/index.js';
 import type { AnyKeyword } from '../language/distributions/index.js';
@@ -120,6 +121,11 @@ export const datasetsOf = (families: readonly Family[], charts?: readonly string
 
 const allDatasets = cached((families: readonly Family[]) => datasetsOf(families));
 
-/** The datasets for which the run recorded all required data. */
-export const datasetsIn = (families: readonly Family[], record: Observed): readonly Dataset[] =>
-  allDatasets(families).filter(({ needs = [] }) => needs.every((each) => isRecorded(record, each)));
+/** The datasets for which the run recorded all required data. A cell has none, because they would be in its own units. */
+export const datasetsIn = (
+  families: readonly Family[],
+  record: Observed & Pick<RunRecord, 'timeSeries'>,
+): readonly Dataset[] =>
+  allDatasets(record.timeSeries.scale ? [] : families).filter(({ needs = [] }) =>
+    needs.every((each) => isRecorded(record, each)),
+  );

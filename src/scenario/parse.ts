@@ -339,7 +339,7 @@ function readScenario(outer: ScenarioContext, root: Node, options: ParseOptions)
   const report = readReport(context, node('report'), options.charts);
   const unknown = readUnknown(context, root, options.settings);
   if (warmUp === undefined || network === undefined) return undefined;
-  const { continue: isContinued = true, effort = 1, start: _, ...plainValues } = values;
+  const { continue: isContinued = true, effort = 1, scaleDown = Infinity, start: _, ...plainValues } = values;
   if (values.question === undefined || values.maxEvents === undefined) return undefined;
   const name = values.name ?? nameFrom(options.file);
   const plugins = readPlugins(context, node('plugins'));
@@ -356,6 +356,7 @@ function readScenario(outer: ScenarioContext, root: Node, options: ParseOptions)
   const timed = withTiming(read, root, options.models, {
     isContinued,
     effort,
+    scaleDown,
     ...(context.isRecorded && { isRecorded: true }),
     ...(recurring.length > 0 && { recurring: recurringOf(recurring, clients, values.duration) }),
   });

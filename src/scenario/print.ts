@@ -385,7 +385,13 @@ function printWarmUp({ warmUp, warmUpBy }: Scenario): string {
 }
 
 function timesTree(scenario: Scenario): Mapping {
-  const { open = [], isContinued = true, effort = 1, recurring } = scenario.timing ?? {};
+  const {
+    open = [],
+    isContinued = true,
+    effort = 1,
+    scaleDown = Infinity,
+    recurring,
+  } = scenario.timing ?? {};
   const isOpen = open.includes('duration');
   const warmUp = printWarmUp(scenario);
   const mayBeChosen = isOpen || (scenario.timing?.isContinued && scenario.expect.some(isStatistical));
@@ -397,6 +403,7 @@ function timesTree(scenario: Scenario): Mapping {
         : durationNotation(scenario.duration),
     continue: unless(isContinued, true),
     effort: unless(effort, 1),
+    scaleDown: unless(scaleDown, Infinity),
     warmUp: mayBeChosen && !open.includes('warmUp') ? warmUp : unless(warmUp, '0s'),
   };
 }

@@ -38,7 +38,7 @@ import type { Timing } from './stated-times.js';
 import type { Varied } from './vary.js';
 
 /** The keys that a scenario holds in another form than the parser reads them. */
-type Derived = 'name' | 'duration' | 'continue' | 'effort' | 'warmUp' | 'network';
+type Derived = 'name' | 'duration' | 'continue' | 'effort' | 'scaleDown' | 'warmUp' | 'network';
 
 export interface Scenario extends DataOf<typeof TOP, Derived> {
   /** Paths of the user's modules, each of which exports a family or a keyword. */

@@ -15,6 +15,8 @@ export interface Timing {
   readonly isContinued: boolean;
   /** The factor for the budget of work. */
   readonly effort: number;
+  /** The largest factor between the whole system and its cell. */
+  readonly scaleDown: number;
   /** Set if faults have rates. The scenario's own times are then those of its steady state. */
   readonly recurring?: Recurring | undefined;
   /** Set if a hunt has written the file. Its run then ends as the case of the hunt did. */

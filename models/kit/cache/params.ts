@@ -9,6 +9,7 @@ import {
   orNone,
   type ParamsOf,
   ratio,
+  scalesWith,
   size,
   withChanges,
 } from '../../../src/model/index.js';
@@ -26,8 +27,8 @@ const definitions = {
     'The program determines how entries are evicted and how they expire',
   ),
   eviction: choice(NAMES, 'lru', 'Eviction policy'),
-  capacity: count(10_000, 'Maximum number of entries', { min: 0, unlimited: true }),
-  memory: orNone(size('none', 'Memory limit in bytes. If set, it overrides capacity'), 0),
+  capacity: scalesWith('keys', count(10_000, 'Maximum number of entries', { min: 0, unlimited: true })),
+  memory: scalesWith('keys', orNone(size('none', 'Memory limit in bytes. If set, it overrides capacity'), 0)),
   valueSize: shared.valueSize(
     '1000B',
     'It applies to values that do not specify a size, in memory and in responses',

@@ -1,6 +1,15 @@
 /** Parameters of the sharded store. */
 
-import { asFact, bandwidth, change, choice, count, delay, withChanges } from '../../../src/model/index.js';
+import {
+  asFact,
+  bandwidth,
+  change,
+  choice,
+  count,
+  delay,
+  scalesWith,
+  withChanges,
+} from '../../../src/model/index.js';
 import { KEY_VALUE_TIME } from '../../kit/facts.js';
 import {
   FAILURE_TIMEOUT_CHANGES,
@@ -29,14 +38,20 @@ const definitions = {
     'In this model it assigns whole slots, not individual keys',
   ),
   virtualNodes: shared.virtualNodes(100),
-  slots: count(64, 'Number of slots that keys are hashed into. A slot is owned and moved as a whole', {
-    min: 1,
-    max: 16_384,
-  }),
-  initialMembers: shared.initialMembers(
-    0,
-    'The first node is the coordinator and is not counted. The remaining nodes are spares. With 0, all other nodes are members',
-    { max: 10_000 },
+  slots: scalesWith(
+    'nodes',
+    count(64, 'Number of slots that keys are hashed into. A slot is owned and moved as a whole', {
+      min: 1,
+      max: 16_384,
+    }),
+  ),
+  initialMembers: scalesWith(
+    'nodes',
+    shared.initialMembers(
+      0,
+      'The first node is the coordinator and is not counted. The remaining nodes are spares. With 0, all other nodes are members',
+      { max: 10_000 },
+    ),
   ),
   replicas: shared.replicas(
     1,

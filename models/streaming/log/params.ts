@@ -12,6 +12,7 @@ import {
   orNone,
   type ParamsCheck,
   type ParamsOf,
+  scalesWith,
   size,
   structured,
   withChanges,
@@ -40,10 +41,13 @@ export const DEFAULTS_LIKE = { 'kafka@4': { retention: '7d', maxMessageSize: '1M
 
 const definitions = {
   like: shared.like(['none', 'kafka@4'], 'none', 'Kafka follows its documentation, and was not measured'),
-  partitions: count(1, `Number of partitions. The log then has one topic, named ${DEFAULT_TOPIC}`, {
-    min: 1,
-    max: PARTITIONS_MAX,
-  }),
+  partitions: scalesWith(
+    'nodes',
+    count(1, `Number of partitions. The log then has one topic, named ${DEFAULT_TOPIC}`, {
+      min: 1,
+      max: PARTITIONS_MAX,
+    }),
+  ),
   topics: structured(
     'Number of partitions of each topic, as in `{ orders: 12, retries: 3 }`. The step `publish` writes to the first topic, and `call GROUP.TOPIC` to any topic',
     (given) => {

@@ -9,6 +9,7 @@ import {
   type NamedGroup,
   nodes,
   type ParamsOf,
+  scalesWith,
   withChanges,
 } from '../../../src/model/index.js';
 import { ALGORITHMS } from '../../kit/limiters.js';
@@ -38,10 +39,13 @@ const definitions = {
     'token-bucket',
     'Rate-limiting algorithm. `limit-req` models the limiter of nginx, and `stick-table` models the limiter of HAProxy',
   ),
-  limit: count(
-    'unlimited',
-    'Number of requests allowed per period. With the default period, a rate of 100/s is `limit: 100`',
-    { min: 1, unlimited: true, per: 'period' },
+  limit: scalesWith(
+    'load',
+    count(
+      'unlimited',
+      'Number of requests allowed per period. With the default period, a rate of 100/s is `limit: 100`',
+      { min: 1, unlimited: true, per: 'period' },
+    ),
   ),
   period: duration(
     '1s',

@@ -36,6 +36,8 @@ export interface Loaded {
   isPartitioned?: true;
   /** Set if a job outlasts much of a piece. Chance then carries over from one fold to the next, and looks like a lasting difference. */
   isCoarse?: true;
+  /** In a cell, the factor from the load of these nodes to their true load. Utilisations are read at the true load. */
+  thinning?: number;
 }
 
 /** A period is cut into this many pieces. The first and the last form a fold, and so on, so that a failover is in all folds. */
@@ -120,6 +122,7 @@ export const isKnownEven = (loaded: Loaded): boolean =>
 export function mergeLoads(target: Loaded, source: Loaded): void {
   if (source.loads.length > 0) target.loads = [...target.loads, ...source.loads];
   if (source.isEven) target.isEven = true;
+  if (source.thinning) target.thinning = source.thinning;
   if (source.isCoarse) target.isCoarse = true;
   if (source.isPartitioned) target.isPartitioned = true;
 }

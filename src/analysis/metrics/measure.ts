@@ -3,9 +3,11 @@
  *
  * The same code serves single runs and merged metrics, so that their values are comparable.
  */
+
 import { greatest, sumOf } from '../../kernel/collect.js';
 import type { Duration } from '../../kernel/time.js';
 import { formatCount, formatQuantile, formatRatio } from '../format.js';
+import { factorOf } from '../record/scale.js';
 import {
   BEYOND_MIN,
   type Bucket,
@@ -117,7 +119,12 @@ export function measure(metrics: Metrics, what: MetricSubject): Measure {
       momentsOf(metrics, what),
     );
   const stats = statsOf(metrics, what.of, what.operation, what.during);
-  return measureStats(stats, timeOf(metrics, what.during, what.of), what, momentsOf(metrics, what));
+  return measureStats(
+    stats,
+    timeOf(metrics, what.during, what.of) / factorOf(metrics.scale),
+    what,
+    momentsOf(metrics, what),
+  );
 }
 
 /**
@@ -258,7 +265,8 @@ function measureStation(
   const visits = what.operation === undefined ? station?.all : station?.classes.get(what.operation);
   if (station === undefined || visits === undefined || station.time === 0)
     return { kind: 'nothing', reason: noCustomers };
-  const { areas, time, servers, arrivals, served } = station;
+  const { areas, time, servers, arrivals, served, thinning = 1 } = station;
+  const factor = factorOf(metrics.scale);
   switch (what.metric.kind) {
     case 'quantile':
     case 'mean':
@@ -272,13 +280,13 @@ function measureStation(
     case 'utilisation':
       if (servers === Infinity)
         return { kind: 'nothing', reason: `${nameOf(what)} has an unlimited number of servers` };
-      return exact((imbalanceOf(station) * areas.busy) / (time * servers), arrivals, undefined);
+      return exact((thinning * imbalanceOf(station) * areas.busy) / (time * servers), arrivals, undefined);
     case 'queue':
-      return exact(areas.waiting / time, arrivals, undefined);
+      return exact((factor * areas.waiting) / time, arrivals, undefined);
     case 'in system':
-      return exact(areas.present / time, arrivals, undefined);
+      return exact((factor * areas.present) / time, arrivals, undefined);
     case 'throughput':
-      return exact(served / (time / 1e9), arrivals, undefined);
+      return exact((factor * served) / (time / 1e9), arrivals, undefined);
     case 'dropped': {
       if (arrivals === 0) return { kind: 'nothing', reason: noCustomers };
       const dropped = sumOf([...station.dropped.values()]);

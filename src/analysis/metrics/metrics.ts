@@ -12,9 +12,11 @@
  * - Throughput counts responses by the time at which they arrive, whenever their operations started.
  * - An operation that is cut off by the end of the run counts as timed out.
  */
+
 import { put } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 import type { Duration, Instant } from '../../kernel/time.js';
+import type { Scale } from '../record/scale.js';
 import { createHistogram, type Histogram, mergeHistogram } from './histogram.js';
 import { emptyResource, mergeResource, type ResourceMetrics } from './resource.js';
 import { addNumbers, emptyStation, mergeStation, type StationMetrics } from './station.js';
@@ -91,6 +93,8 @@ export interface Metrics {
   runs: number;
   readonly duration: Instant;
   readonly warmUp: Instant;
+  /** Set if the runs are those of a cell. Rates and totals are measured in the units of the whole system. */
+  scale?: Scale;
   /** Length of a time window; the last one may be shorter. */
   step: Duration;
   /** Measured time, summed over runs. */
@@ -139,6 +143,7 @@ export function mergeMetrics(target: Metrics, source: Metrics): void {
   );
   target.runs += source.runs;
   target.step = source.step;
+  if (source.scale) target.scale = source.scale;
   addNumbers(target.time, source.time);
   for (const [client, time] of source.activeTime)
     target.activeTime.set(

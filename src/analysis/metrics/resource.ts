@@ -141,6 +141,7 @@ function ofStation(station: StationMetrics): ResourceMetrics {
     time,
     windows,
     loads: [],
+    ...(station.thinning && { thinning: station.thinning }),
     busiestNode: isImbalanced(station)
       ? (busiestNodeOf(station) ?? `the busiest node of ${group}`)
       : undefined,
@@ -160,9 +161,9 @@ export const queueLengthsOf = ({ windows }: ResourceMetrics, step: Duration): re
 
 /** The busy share of the capacity at the busiest node or key, from 0 to 1; `undefined` for a plain queue. */
 export function utilisationOf(resource: ResourceMetrics): number | undefined {
-  const { capacity, time, busy } = resource;
+  const { capacity, time, busy, thinning = 1, isMemory } = resource;
   if (capacity === Infinity || time === 0) return undefined;
-  return Math.min(1, Math.max(busy, busiestLoadOf(resource)) / time);
+  return Math.min(1, ((isMemory ? 1 : thinning) * Math.max(busy, busiestLoadOf(resource))) / time);
 }
 
 /** Estimates the utilisation of the busiest node in each time window, from that of the whole run. */

@@ -3,6 +3,7 @@
 import { SECOND } from '../../kernel/time.js';
 import type { SeriesIdentity } from '../results/phases.js';
 import { cellAt, type Grid, type Period } from './grid.js';
+import { factorOf } from './scale.js';
 import type { Cells, TimeSeries } from './time-series.js';
 import type { CellKind } from './track.js';
 
@@ -48,7 +49,9 @@ export const lengthOf = ({ end }: TimeSeries, { from, to }: Period): number => M
 
 export function rateIn(record: TimeSeries, period: Period, count: number): Value | undefined {
   const time = lengthOf(record, period);
-  return time > 0 ? { value: (count * SECOND) / time, population: count } : undefined;
+  return time > 0
+    ? { value: (factorOf(record.scale) * count * SECOND) / time, population: count }
+    : undefined;
 }
 
 /** Adds up the cells of several series in a period. */

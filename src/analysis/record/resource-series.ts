@@ -5,6 +5,7 @@ import { formatBytes, formatNumber, MEBIBYTE, trimZeros } from '../format.js';
 import { GAUGE } from './gauge.js';
 import { cellAt, cellsIn, type Period } from './grid.js';
 import { lengthOf, quotient, rateIn, type Series, seriesFor, totalIn, type Value } from './query.js';
+import { factorOf, nodeRatioOf, thinningOf } from './scale.js';
 import type { GaugeCell, Member, Resource, TimeSeries } from './time-series.js';
 
 type Field = keyof GaugeCell;
@@ -32,6 +33,7 @@ export function nodeSeries(record: TimeSeries, { group, members }: Resource): Se
   const served = record.resources.flatMap((each) =>
     each.group === group && each.kind === 'units' ? each.members : [],
   );
+  const ratio = nodeRatioOf(record.scale, group);
   const idle = (period: Period) => {
     const running = members.filter((each) => totalOf(record, [each], period, 'busy') > 0);
     // Nodes may pass work on in messages of their own, which only their resources see.
@@ -41,12 +43,13 @@ export function nodeSeries(record: TimeSeries, { group, members }: Resource): Se
     const { length } = running.filter(
       (each) => !working.has(each.node) && totalOf(record, [each], period, 'completed') === 0,
     );
-    return totalOf(record, members, period, 'completed') > 0
-      ? { value: length, population: running.length }
+    // A node of a cell with less than its true load may be idle by chance.
+    return totalOf(record, members, period, 'completed') > 0 && factorOf(record.scale) < 2 * ratio
+      ? { value: Math.round(ratio * length), population: Math.round(ratio * running.length) }
       : undefined;
   };
   const running = (period: Period) => ({
-    value: totalOf(record, members, period, 'busy') / lengthOf(record, period),
+    value: (ratio * totalOf(record, members, period, 'busy')) / lengthOf(record, period),
     population: members.length,
   });
   const amplification = (period: Period) => quotient(offered(period), operations(period));
@@ -63,7 +66,10 @@ export function resourceSeries(record: TimeSeries, resource: Resource): Series[]
   const series = seriesFor({ source: 'resource', of: group, group, name });
   const population = members.length;
   const total = (period: Period, field: Field) => totalOf(record, members, period, field);
-  const mean = (area: number, period: Period) => ({ value: area / lengthOf(record, period), population });
+  const mean = (area: number, period: Period) => ({
+    value: (factorOf(record.scale) * area) / lengthOf(record, period),
+    population,
+  });
   const peak = (period: Period, field: Field, scale = 1) => ({
     value: totalOf(record, members, period, field) / scale,
     population,
@@ -119,6 +125,7 @@ function utilisationSeries(record: TimeSeries, resource: Resource): Series[] {
   const { group, name, kind, members } = resource;
   const { capacity } = members[0]!;
   const series = seriesFor({ source: 'resource', of: group, group, name });
+  const thinning = kind === 'memory' ? 1 : thinningOf(record.scale, group);
   const size = kind === 'memory' ? formatBytes(capacity) : trimZeros(formatNumber(capacity));
   const label = resource.isShare ? name : `${name} (${size}${kind === 'rate' ? '/s' : ''})`;
   if (members.some(({ cells }) => cells.some((cell) => cell?.busiestKey))) {
@@ -126,7 +133,7 @@ function utilisationSeries(record: TimeSeries, resource: Resource): Series[] {
       let area = 0;
       for (let i = cellAt(record.grid, period.from); record.grid.borders[i]! < period.to; i++)
         area += highest(members.map(({ cells }) => cells[i]?.busiestKey ?? 0));
-      return { value: Math.min(1, area / capacity / lengthOf(record, period)), population: 1 };
+      return { value: Math.min(1, (thinning * area) / capacity / lengthOf(record, period)), population: 1 };
     };
     return [
       series(
@@ -144,7 +151,8 @@ function utilisationSeries(record: TimeSeries, resource: Resource): Series[] {
       usesIn(record, resource, period).map(({ member, busy, time }) =>
         Math.min(
           1,
-          (kind === 'memory' ? totalOf(record, [member], period, 'busyMax') : busy / time) / member.capacity,
+          (kind === 'memory' ? totalOf(record, [member], period, 'busyMax') : (thinning * busy) / time) /
+            member.capacity,
         ),
       ),
     );
@@ -168,13 +176,13 @@ function utilisationSeries(record: TimeSeries, resource: Resource): Series[] {
       'capacity',
       `${name}: capacity`,
       'count',
-      ofGroup((_, offered, time) => offered / time),
+      ofGroup((_, offered, time) => (nodeRatioOf(record.scale, group) * offered) / time),
     ),
     series(
       'utilisation',
       `${label} used, all nodes`,
       'ratio',
-      ofGroup((busy, offered) => Math.min(1, busy / offered)),
+      ofGroup((busy, offered) => Math.min(1, (thinning * busy) / offered)),
     ),
     series('busiest', used, 'ratio', byNode, 'utilisation'),
     series('idlest', `${label} used, idlest node`, 'ratio', idlest),

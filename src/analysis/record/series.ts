@@ -13,6 +13,7 @@ import { cellsIn, type Period } from './grid.js';
 import { durationsIn } from './measure.js';
 import { quotient, rateIn, type Series, seriesFor, totalIn } from './query.js';
 import { nodeSeries, resourceSeries } from './resource-series.js';
+import { isScalable } from './scale.js';
 import {
   type Counter,
   type Durations,
@@ -37,7 +38,10 @@ export function seriesOf(record: TimeSeries, quantiles: readonly number[] = []):
     ),
     ...record.measures.flatMap((each) => measureSeries(record, each, wanted)),
     ...Array.from(
-      Map.groupBy(record.counters, ({ node, name }) => `${groupOfNode(node)} ${name}`).values(),
+      Map.groupBy(
+        record.counters.filter(({ node }) => isScalable(record.scale, groupOfNode(node))),
+        ({ node, name }) => `${groupOfNode(node)} ${name}`,
+      ).values(),
       (own) => counterSeries(record, own),
     ),
   ];

@@ -8,6 +8,7 @@ import type { FlowCount } from './flow.js';
 import { cellsIn, type Period } from './grid.js';
 import { rateIn } from './query.js';
 import { resourceSeries, totalOf } from './resource-series.js';
+import { factorOf, nodeRatioOf } from './scale.js';
 import {
   breakerLevelOf,
   type Flow,
@@ -52,7 +53,10 @@ export function edgeMetrics(record: TimeSeries, flow: Flow, period: Period): Edg
     cells.flatMap((cell) => [...(cell.reasons ?? [])]),
     ([error]) => error,
   );
-  const errors = Array.from(reasons, ([error, own]) => ({ error, count: sumOf(own, ([, count]) => count) }));
+  const errors = Array.from(reasons, ([error, own]) => ({
+    error,
+    count: Math.round(factorOf(record.scale) * sumOf(own, ([, count]) => count)),
+  }));
   const breakers = record.resources.find(
     ({ group, name }) => group === from && name === breakerLevelOf(to),
   )?.members;
@@ -118,7 +122,7 @@ export function nodeMetrics(record: TimeSeries, group: string, period: Period): 
     own.filter(({ members }) => members.length > 0).map((each) => resourceReader(record, each)(period));
   const all = (nodes.length > 1 ? nodes : []).map((each) => ({
     name: each.node,
-    rate_per_s: rateOf([each]),
+    rate_per_s: rateOf([each]) / nodeRatioOf(record.scale, group),
   }));
   const busiest = all.toSorted((a, b) => b.rate_per_s - a.rate_per_s).slice(0, MEMBERS_MAX);
   const at = (name: string) =>

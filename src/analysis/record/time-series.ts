@@ -11,11 +11,14 @@ import type { Outcomes } from '../metrics/metrics.js';
 import type { ResourceMetrics } from '../metrics/resource.js';
 import type { Bin } from '../metrics/sample.js';
 import type { Grid } from './grid.js';
+import type { Scale } from './scale.js';
 
 export interface TimeSeries {
   readonly grid: Grid;
   /** The end of the record, which is before the duration if the run was stopped. */
   readonly end: Instant;
+  /** Set if the run is that of a cell. Series are read in the units of the whole system. */
+  readonly scale?: Scale;
   readonly flows: readonly Flow[];
   readonly resources: readonly Resource[];
   readonly unlisted: readonly Resource[];

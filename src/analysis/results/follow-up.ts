@@ -6,6 +6,13 @@ export const period = record('The times of the runs that the result shows.', {
   warmUp_s: number('The start of the measured period.'),
   duration_s: number('Its end.'),
   isChosen: mark('Present if Foretell chose the duration.'),
+  cell: record('Present if the runs simulate a cell. All values are then scaled to the whole system.', {
+    factor: number('The whole system has this many times the load.'),
+    latencyError: number(
+      'The largest relative difference of a p50 or p99 from short runs at full size. A search checks only its answer.',
+    ).exactOptional(),
+    failureError: number('The largest difference of a share of failures from those runs.').exactOptional(),
+  }).exactOptional(),
 });
 
 const episode = record('Something rare that the design implies, and that runs have forced.', {

@@ -6,6 +6,7 @@
 import { type Aftermath, aftermathOf, type Observed } from '../../analysis/check/collapse.js';
 import { formatDuration, formatRatio, trimZeros } from '../../analysis/format.js';
 import type { Metrics } from '../../analysis/metrics/metrics.js';
+import { factorOf } from '../../analysis/record/scale.js';
 import type { PodUse } from '../../analysis/results/pods.js';
 import { roundedUp } from '../../kernel/samples.js';
 import { listed } from '../../kernel/text.js';
@@ -175,4 +176,6 @@ function* lostState(
 
 /** The rate of all client operations in these runs, per second. */
 export const rateIn = (metrics: Metrics): number =>
-  totalOf(goodputOf(metrics, []), 'offered') / metrics.runs / ((metrics.duration - metrics.warmUp) / SECOND);
+  (factorOf(metrics.scale) * totalOf(goodputOf(metrics, []), 'offered')) /
+  metrics.runs /
+  ((metrics.duration - metrics.warmUp) / SECOND);

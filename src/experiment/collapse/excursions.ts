@@ -16,9 +16,9 @@ import { withTimes } from '../run/other-times.js';
 import { type PlannedScenario, withoutPlan } from '../run/run-plan.js';
 import { type Models, simulate } from '../run/simulate.js';
 import type { SplittingPlan } from '../run/splitting.js';
+import { withSteadyLoad } from '../run/steady-load.js';
 import { metricsOfRun, type RunSummary } from '../run/summary.js';
 import { ladderOf, type Process, rateOf } from './splitting.js';
-import { withSteadyLoad } from './trial.js';
 import type { Design } from './triggers.js';
 
 export interface Prefix {

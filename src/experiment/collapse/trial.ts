@@ -5,11 +5,11 @@ import type { Trigger } from '../../analysis/results/stability.js';
 import { roundedUp } from '../../kernel/samples.js';
 import { type Duration, type Instant, MILLISECOND } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { type Fault, faultText, isPermanent } from '../../sim/faults/index.js';
-import { type ClientGroup, isListener } from '../../sim/workload/client-group.js';
-import { isActive, loadOf, rateOf } from '../run/load.js';
-import { type PlannedScenario, withPlan } from '../run/run-plan.js';
+import { type Fault, faultText } from '../../sim/faults/index.js';
+import type { ClientGroup } from '../../sim/workload/client-group.js';
+import { loadOf, rateOf } from '../run/load.js';
 import { seedAt } from '../run/seeds.js';
+import { withSteadyLoad } from '../run/steady-load.js';
 
 export interface Trial {
   readonly trigger: Trigger;
@@ -59,43 +59,6 @@ export function withTrial(design: Scenario, trial: Trial): Scenario {
     ),
     faults: [...steady.faults, ...faultsOf(trigger, began, size || INSTANT)],
     expect: [{ kind: 'no-collapse', text: 'no-collapse' }],
-  };
-}
-
-/** Keeps the highest load of the file for the whole duration, and removes expectations and temporary faults. */
-export function withSteadyLoad(
-  design: PlannedScenario,
-  duration: Instant,
-  peakAt = loadOf(design)?.peakAt ?? design.warmUp,
-): PlannedScenario {
-  const clients = design.clients.map((group): ClientGroup => {
-    const { arrivals, sessions } = group;
-    const rate = rateOf(arrivals, peakAt);
-    // Groups that send nothing stay in the scenario, because links and faults may name them.
-    const isSilent = arrivals.kind === 'trace' || rate === 0 || group.script || group.schedule;
-    if (!isActive(group, peakAt) || (isSilent && !isListener(group)))
-      return { ...group, from: duration, until: duration, history: false };
-    const throughout = { ...group, from: 0, until: duration, history: false };
-    return {
-      ...throughout,
-      ...(sessions && { sessions: { ...sessions, rampUp: 0 } }),
-      ...(!isListener(group) && { maxOperations: Infinity }),
-      ...((arrivals.kind === 'profile' || arrivals.kind === 'daily') && {
-        arrivals: { kind: 'poisson', rate: rate! },
-      }),
-    };
-  });
-  return {
-    ...withPlan(design, { isChosen: undefined, outage: undefined, stopsIfHopeless: undefined }),
-    duration,
-    warmUpBy: { kind: 'time' },
-    ...(design.timing && { timing: { ...design.timing, open: [] } }),
-    runs: 1,
-    clients,
-    faults: design.faults.filter(isPermanent),
-    expect: [],
-    observe: [],
-    report: [],
   };
 }
 

@@ -8,6 +8,7 @@
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { type ResourceMetrics, resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
 import { stationKey } from '../../analysis/metrics/station.js';
+import { factorOf } from '../../analysis/record/scale.js';
 import type { RunPeriod } from '../../analysis/results/follow-up.js';
 import { groupRepeated } from '../../analysis/results/repeated.js';
 import type {
@@ -30,9 +31,10 @@ import { type Expectation, isMetric, withoutWindow } from '../../scenario/expect
 import type { Dataset, Scenario } from '../../scenario/scenario.js';
 import { isSampled } from '../../sim/world/part-measures.js';
 import { NO_THEORY, type ScenarioTheory } from '../predict/theory.js';
+import { scaleOf } from '../run/cell.js';
 import type { LostRun } from '../run/job.js';
 import { evaluationsOf } from '../run/outage.js';
-import type { PlannedScenario } from '../run/run-plan.js';
+import type { CellError, PlannedScenario } from '../run/run-plan.js';
 import type { RunSummary } from '../run/summary.js';
 import { errorBudgetsOf } from '../verdict/bounds/error-budget.js';
 import { typicalRun } from '../verdict/bounds/per-run.js';
@@ -256,10 +258,24 @@ function resultOf(tracked: Tracked): Result {
   };
 }
 
-export const periodOf = ({ warmUp, duration, timing, plan }: PlannedScenario): RunPeriod => ({
-  warmUp_s: warmUp / SECOND,
-  duration_s: duration / SECOND,
-  ...(plan?.isChosen && !timing?.recurring && { isChosen: true }),
+export function periodOf(scenario: PlannedScenario): RunPeriod {
+  const { warmUp, duration, timing, plan } = scenario;
+  const scale = scaleOf(scenario);
+  const error = plan?.cell?.error;
+  return {
+    warmUp_s: warmUp / SECOND,
+    duration_s: duration / SECOND,
+    ...(plan?.isChosen && !timing?.recurring && { isChosen: true }),
+    ...(scale && { cell: cellResultOf(scale.factor, error) }),
+  };
+}
+
+export const cellResultOf = (
+  factor: number,
+  error: CellError | undefined,
+): NonNullable<RunPeriod['cell']> => ({
+  factor,
+  ...(error && { latencyError: error.latency, failureError: error.failures }),
 });
 
 /** Builds a row with the length of the warm-up, unless the scenario sets that length as a fixed time. */
@@ -357,7 +373,8 @@ function resourceResults(scenario: Scenario, metrics: Metrics): readonly Resourc
   return used
     .toSorted((a, b) => rank(b) - rank(a))
     .map((resource) => {
-      const { group, name, time, offered, completed, rejected, waiting } = resource;
+      const { group, name, offered, completed, rejected, waiting } = resource;
+      const time = resource.time / factorOf(metrics.scale);
       return {
         group,
         resource: name,

@@ -1,8 +1,10 @@
 /** Lists the unstated values that acted in the runs of a scenario. */
+import { factorOf, nodeRatioOf } from '../../analysis/record/scale.js';
 import { type Assumed, EFFECTS } from '../../analysis/results/assumed.js';
 import { sumOf } from '../../kernel/collect.js';
 import { settingOf } from '../../scenario/defaults/unstated.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { scaleOf } from '../run/cell.js';
 import type { RunSummary } from '../run/summary.js';
 
 /** With a shorter mean queue, work waits for less than 0.1 % of the time. */
@@ -10,17 +12,26 @@ const NEGLIGIBLE_QUEUE = 1e-3;
 
 /** Returns the field `assumed` of a result. Each value appears once, with the first of its effects. */
 export function assumedIn(
-  { unstated = [] }: Scenario,
+  scenario: Scenario,
   runs: readonly Pick<RunSummary, 'effects'>[],
 ): { readonly assumed?: readonly Assumed[] } {
-  const assumed = unstated.flatMap((each, i): Assumed[] => {
+  const scale = scaleOf(scenario);
+  const assumed = (scenario.unstated ?? []).flatMap((each, i): Assumed[] => {
     const { text: value, watch } = each;
     const meanOf = (effect: Assumed['effect']) =>
       sumOf(runs, ({ effects }) => effects?.[i]?.[effect] ?? 0) / runs.length;
     const effect = EFFECTS.find((one) => meanOf(one) > (watch?.kind === 'limit' ? NEGLIGIBLE_QUEUE : 0));
     if (effect === undefined) return [];
     const event = watch?.kind === 'fact' ? watch.event : watch && 'name' in watch && watch.name;
-    return [{ setting: settingOf(each), value, effect, ...(event && { event }), amount: meanOf(effect) }];
+    // In a cell, a model's events are counted as if each belonged to a node, which is the lower estimate.
+    const factor = event
+      ? nodeRatioOf(scale, each.group)
+      : ['load', 'held memory'].includes(effect)
+        ? 1
+        : factorOf(scale);
+    return [
+      { setting: settingOf(each), value, effect, ...(event && { event }), amount: factor * meanOf(effect) },
+    ];
   });
   assumed.sort((a, b) => EFFECTS.indexOf(a.effect) - EFFECTS.indexOf(b.effect));
   return assumed.length === 0 ? {} : { assumed };

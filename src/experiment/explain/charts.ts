@@ -3,6 +3,7 @@
 import type { Measure } from '../../analysis/metrics/measure.js';
 import { type Metrics, type OperationStats, succeededOf, windowsOf } from '../../analysis/metrics/metrics.js';
 import { stationKey } from '../../analysis/metrics/station.js';
+import { factorOf } from '../../analysis/record/scale.js';
 import type { BoundSubject } from '../../analysis/results/bound-subject.js';
 import type { ReportData } from '../../analysis/results/result.js';
 import type { SweepPoint } from '../../analysis/results/sweep.js';
@@ -106,5 +107,5 @@ function rateIn(
   const measured = Math.min((i + 1) * step, duration) - Math.max(i * step, warmUp);
   // A valid negative response (outcome `no`), such as a failed compare-and-set, counts as a success.
   const ended = outcome === 'ok' ? succeededOf(window) : window[outcome];
-  return measured <= 0 ? [] : [ended / (measured / NS_PER_S) / runs];
+  return measured <= 0 ? [] : [(factorOf(merged.scale) * ended) / (measured / NS_PER_S) / runs];
 }

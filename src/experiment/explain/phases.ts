@@ -2,6 +2,7 @@
 
 import type { Period } from '../../analysis/record/grid.js';
 import type { Series } from '../../analysis/record/query.js';
+import { factorOf } from '../../analysis/record/scale.js';
 import { FLOW_NAMES, type Population, populationsOf, seriesOf } from '../../analysis/record/series.js';
 import type { TimeSeries } from '../../analysis/record/time-series.js';
 import type { Phases, RunEvent, SeriesRow, SeriesValue } from '../../analysis/results/phases.js';
@@ -80,6 +81,7 @@ const eventsOf = ({ events, end }: TimeSeries): RunEvent[] =>
 function failuresOf(record: TimeSeries): Phases['failures'] {
   const period = { from: record.grid.warmUp, to: record.end };
   const all = populationsOf(record);
+  const whole = (count: number) => Math.round(factorOf(record.scale) * count);
   const shareOf = ({ cellsIn }: Population) =>
     sumOf(cellsIn(period), ({ failed }) => failed) / sumOf(cellsIn(period), ({ due }) => due);
   // An operation or a class of keys has its own entry if it fails markedly more often than its client group.
@@ -96,13 +98,13 @@ function failuresOf(record: TimeSeries): Phases['failures'] {
       );
       const reasons = Array.from(byReason, ([reason, own]) => ({
         reason,
-        count: sumOf(own, ([, count]) => count),
+        count: whole(sumOf(own, ([, count]) => count)),
       }));
       return {
         of,
         name: kind === 'edge' ? ('attempts' as const) : FLOW_NAMES[kind],
         failed: sumOf(reasons, ({ count }) => count),
-        population: sumOf(cells, (cell) => (kind === 'edge' ? cell.attempts : cell.due)),
+        population: whole(sumOf(cells, (cell) => (kind === 'edge' ? cell.attempts : cell.due))),
         reasons: reasons.sort((a, b) => b.count - a.count),
       };
     });

@@ -30,7 +30,15 @@ export function printElsewhere(
   const faults = scenario.faults.map((fault) =>
     isMovable(fault) ? { ...fault, isPinned: true as const } : fault,
   );
-  const timing = { open: [], isContinued: false, effort: 1, timers: [], plans: [], ending: [] };
+  const timing = {
+    open: [],
+    isContinued: false,
+    effort: 1,
+    scaleDown: Infinity,
+    timers: [],
+    plans: [],
+    ending: [],
+  };
   return printScenario(
     { ...scenario, nodes, clients, faults, timing, plugins: scenario.plugins.map(modelPath) },
     known,

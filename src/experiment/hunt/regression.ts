@@ -30,7 +30,7 @@ export interface TestedRegression {
 /** The verdict of the file as it is. */
 export function* replayed({ scenario, models }: Past): Procedure<Decision> {
   const { seeds, hasFixedRuns } = samplingOf({}, scenario);
-  const timed = yield* chooseTimes(scenario, models);
+  const timed = yield* chooseTimes(scenario, models, { needsFullSize: true });
   const first = yield* trialOf(timed, models, seeds, hasFixedRuns ? undefined : {});
   return yield* decide({ scenario, models, hasFixedRuns }, first);
 }

@@ -3,6 +3,7 @@
 import { OF_TRANSFER } from '../../analysis/cost.js';
 import { isRecorded, resultOf } from '../../analysis/observed.js';
 import { cellsIn, type Grid, type Period, windowsIn } from '../../analysis/record/grid.js';
+import { thinningOf } from '../../analysis/record/scale.js';
 import type { Cells, GaugeCell, Member, TimeSeries } from '../../analysis/record/time-series.js';
 import type { PodUse } from '../../analysis/results/pods.js';
 import type { RunRecord } from '../../analysis/run-record.js';
@@ -33,6 +34,12 @@ interface Windows {
 
 /** @param isBrief whether the whole run counts as one window; its own are so short that chance would fill the busiest */
 export function useOfFact(group: string, watch: FactWatch, record: RunRecord, isBrief = false): FactUse {
+  const { load, delay } = simulatedUse(group, watch, record, isBrief);
+  const thinning = watch.transfer ? 1 : thinningOf(record.timeSeries.scale, group);
+  return { load: thinning * load, delay };
+}
+
+function simulatedUse(group: string, watch: FactWatch, record: RunRecord, isBrief: boolean): FactUse {
   const { seenIn, unit, unfavourable } = watch;
   if (watch.event !== undefined) return timesOf(watch.event, group, record) > 0 ? UNKNOWN : UNUSED;
   if (seenIn === undefined) return UNKNOWN;

@@ -16,6 +16,7 @@ import type { Override } from '../../scenario/settings.js';
 import { dailyIn, instantsToCompare, withoutDefaultStart } from '../../scenario/time-of-day.js';
 import { scaled } from '../../scenario/vary.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
+import { scaledDown } from './cell.js';
 
 export interface Load {
   readonly unit: '1/s' | 'count';
@@ -110,5 +111,6 @@ function scaledBy({ name, count, arrivals }: ClientGroup, factor: number): Overr
 /** A run of this many operations takes several times as long as the start of a thread. */
 const LARGE_OPERATIONS = 250_000;
 
-export const isLarge = ({ clients, duration }: Scenario, operations = LARGE_OPERATIONS): boolean =>
-  sumOf(clients, ({ arrivals }) => rateOf(arrivals, 0) ?? 0) * duration >= operations * SECOND;
+export const isLarge = (scenario: Scenario, operations = LARGE_OPERATIONS): boolean =>
+  sumOf(scaledDown(scenario).clients, ({ arrivals }) => rateOf(arrivals, 0) ?? 0) * scenario.duration >=
+  operations * SECOND;

@@ -20,6 +20,7 @@ import {
 import { dayOf, entriesOf, isMovable } from '../../scenario/timing.js';
 import { type Fault, faultList, occurrencesOf } from '../../sim/faults/index.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
+import { scaledDown } from './cell.js';
 import { hastenedSettings } from './hastened.js';
 import {
   type EarlierRun,
@@ -156,10 +157,11 @@ export const asSimulated = (scenario: PlannedScenario, seed: string): Scenario =
 const knownAfter = cached(simulatedAfter);
 
 function simulatedAfter(stated: PlannedScenario, earlier: EarlierRun | undefined): Scenario {
-  const scenario =
+  const scenario = scaledDown(
     earlier && earlier.duration > stated.duration
       ? withTimes(stated, { duration: earlier.duration })
-      : stated;
+      : stated,
+  );
   const { clients, duration, timing } = scenario;
   // The default start centres the measured period on the peak, where the rate then hardly changes.
   const isHeld =

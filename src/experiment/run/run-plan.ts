@@ -14,6 +14,8 @@ export interface RunPlan {
   readonly isChosen?: true;
   /** Set if that duration is far below the usual minimum, because the load is high; see `verdict/times/brief.ts`. */
   readonly isBrief?: true;
+  /** Set once the size of a large system's runs has been chosen; see `cell.ts`. */
+  readonly cell?: CellPlan;
   /** Set if the warm-up contains the file's own measured period, because this run continues it. */
   readonly isLater?: true;
   /** Set if the periods at these paths have been shortened to `period`, so that a run reaches their work. */
@@ -41,6 +43,26 @@ export interface RunPlan {
    * factor more bad operations than the bound allows, and at least this many.
    */
   readonly stopsIfHopeless?: { readonly factor: number; readonly misses: number };
+}
+
+/** How a system is scaled down. It also fits a variant of that system, with other counts or loads. */
+export interface CellPlan {
+  /** The largest factor by which the load is divided. With 1, the system has its full size. */
+  readonly factorMax: number;
+  /** The groups that keep all their nodes. */
+  readonly kept: readonly string[];
+  /** The groups whose nodes must have their true load. */
+  readonly busy: readonly string[];
+  /** Set once the cell has been checked against the whole system. */
+  readonly error?: CellError;
+}
+
+export interface CellError {
+  /** The largest relative difference of a p50 or p99, and the largest difference of a share of failures. */
+  readonly latency: number;
+  readonly failures: number;
+  /** The values of the bounded metrics in the cell and in the whole system, in the units of a result. */
+  readonly shifts: readonly { readonly metric: string; readonly from: number; readonly to: number }[];
 }
 
 export interface EarlierRun {

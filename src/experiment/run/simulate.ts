@@ -10,6 +10,7 @@ import { hasCoarsePieces } from '../../analysis/metrics/busiest-node.js';
 import { auditProblems, countersIn, metersIn, stationsIn } from '../../analysis/metrics/of-record.js';
 import type { StationMetrics } from '../../analysis/metrics/station.js';
 import { createGrid, type Grid, measuredPeriod, narrowed } from '../../analysis/record/grid.js';
+import { thinningOf } from '../../analysis/record/scale.js';
 import type { TimeSeries } from '../../analysis/record/time-series.js';
 import type { DeploymentRecord, FaultRecord, RunRecord, ViolationRecord } from '../../analysis/run-record.js';
 import { filtered, mapped } from '../../kernel/collect.js';
@@ -47,6 +48,7 @@ import { createTrace, type Trace } from '../../sim/world/trace.js';
 import { TRAFFIC_OF_NODES } from '../../sim/world/wire/sizes.js';
 import { trafficObserver } from '../../sim/world/wire/traffic.js';
 import type { World } from '../../sim/world/world.js';
+import { scaledDown, scaleOf, wholeFaultRecords } from './cell.js';
 import { bordersOf, faultEvents, gridOf } from './grid.js';
 import type { Nodes } from './node-names.js';
 import { asSimulated } from './other-times.js';
@@ -254,7 +256,7 @@ export class Run {
       if (world.kernel.now < horizon) this.hopeless ??= reason;
       world.giveUp(reason);
     };
-    stopIfHopeless(world, stated, () => world.kernel.now > countsAfter, stop);
+    stopIfHopeless(world, scaledDown(stated), () => world.kernel.now > countsAfter, stop);
     driver.runTo(horizon);
     this.reached = stateAt(horizon, stated.duration, world, options.seed);
     awaitResponses(scenario, stated.duration, world, driver);
@@ -313,7 +315,7 @@ export class Run {
     const digest = digestOfRun(world);
     const period = measuredPeriod(grid);
     this.current = scenario;
-    const faults = parts.faults.records(kernel.now, scenario.faults);
+    const faults = wholeFaultRecords(parts.faults.records(kernel.now, scenario.faults), scenario);
     const sampled = this.driver.finish();
     let reported!: ReturnType<typeof reportUnfinished>;
     const query = { isPast: period.to < reached.horizon, lastingFaultAt: lastingFaultAt(scenario) };
@@ -321,7 +323,8 @@ export class Run {
       reported = reportUnfinished(world, parts, scenario, faults);
     });
     const deployments = parts.control.records(grid);
-    const timeSeries = recorder.read(grid, faultEvents(faults));
+    const scale = scaleOf(scenario);
+    const timeSeries = { ...recorder.read(grid, faultEvents(faults)), ...(scale && { scale }) };
     const pods = reached.pods.map((read) => read(timeSeries));
     const pauses = pods.flatMap((each) => each.pauses ?? []);
     const deferred = recorder.deferred.read(timeSeries, period);
@@ -335,7 +338,7 @@ export class Run {
       ? []
       : metersIn(timeSeries, period, deployments).map((meter) => ({
           ...meter,
-          ...evennessOf(meter, scenario),
+          ...loadFactsOf(meter, scenario),
         }));
     meters.push(...pods.flatMap((each) => each.resource ?? []));
     const implied = this.oneWindow ? [] : impliedIn(world, timeSeries, period);
@@ -582,15 +585,18 @@ function withModelFacts(
   return stationsIn(record, measuredPeriod(record.grid)).map((station, i) => ({
     ...withChangingSize(station, resources[i]!.members.length, deployments),
     moments: known.get(station.group) ?? station.moments,
-    ...evennessOf(station, scenario),
+    ...loadFactsOf(station, scenario),
     ...(scenario.plan?.isBrief &&
       hasCoarsePieces(station.time, station.areas.busy / station.served) && { isCoarse: true }),
     ...(pulls(station) && { isPartitioned: true }),
   }));
 }
 
-const evennessOf = ({ group, loads }: Pick<StationMetrics, 'group' | 'loads'>, scenario: Scenario) =>
-  loads.length > 0 && evenlyLoadedIn(scenario).has(group) && ({ isEven: true } as const);
+/** What the scenario says about the load on the nodes of a group. */
+const loadFactsOf = ({ group, loads }: Pick<StationMetrics, 'group' | 'loads'>, scenario: Scenario) => ({
+  ...(loads.length > 0 && evenlyLoadedIn(scenario).has(group) && ({ isEven: true } as const)),
+  ...(scaleOf(scenario) && { thinning: thinningOf(scaleOf(scenario), group) }),
+});
 
 /** Reports inconsistent records of stations as violations. They indicate a bug in Foretell. */
 const audited = ({ stations, kernel }: World, record: TimeSeries): readonly ViolationRecord[] =>

@@ -183,6 +183,7 @@ export function metricsOfRun(scenario: PlannedScenario, record: RunRecord): Metr
     { faults: record.faults, clients: scenario.clients },
   ] as const;
   const metrics = operationsIn(...query);
+  if (record.timeSeries.scale) metrics.scale = record.timeSeries.scale;
   if (scenario.keyClasses !== undefined) metrics.byClass = operationsIn(...query, 'keyClass');
   for (const station of record.stations)
     metrics.stations.set(stationKey(station.group, station.resource), station);

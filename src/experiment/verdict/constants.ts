@@ -103,6 +103,38 @@ export const COLLAPSE = {
   precision: 0.3,
 } as const;
 
+/** The cell that runs in place of a large system. Rates are operations per second. */
+export const CELL = {
+  /** Smaller systems have their full size. */
+  rateMin: 25_000,
+  /** A cell has at least this load, this much from each client group, and this many operations in the window of a bound. */
+  rate: 1000,
+  groupRate: 10,
+  windowOperations: 10_000,
+  /** The next cell is this many times as large. One that saves less than `factorMin` is not worth its check. */
+  step: 4,
+  factorMin: 2,
+  /** A node whose true load is more than `thinningMax` times that in the cell must stay below this true utilisation. */
+  thinningMax: 1.05,
+  utilisationMax: 0.7,
+  /** The least work in the period of such a peak. */
+  peakOperations: 200,
+  /** A check at full size measures this many operations, and at least this many jobs in a row on a node with keys. */
+  checkOperations: 30_000,
+  checkJobs: 64,
+  /** The most operations that it spends on filling the queues. They never fill above the utilisation `overloaded`. */
+  checkWarmUpMax: 200_000,
+  overloaded: 0.98,
+  /** A cell may differ from the whole system by this share, and by this many standard errors. */
+  tolerance: 0.07,
+  errors: 2.5,
+  /** From this utilisation on, a cell that is too pessimistic can move the answer of a search by little. */
+  nearlyFull: 0.9,
+  /** The real time of an operation, from which a wait of at least `announced` is predicted. */
+  operationTime: { general: 80_000, compiled: 15_000 },
+  announced: 60 * SECOND,
+} as const;
+
 /** The index of the first seed that confirms a miss. No experiment reaches it by its stopping rule. */
 export const FRESH_FROM = 1000;
 

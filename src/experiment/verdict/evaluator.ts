@@ -25,6 +25,7 @@ import { schedulesAfter } from '../run/milestones.js';
 import { hasDecidingOutages, outagesOf } from '../run/outage.js';
 import type { PlannedScenario } from '../run/run-plan.js';
 import type { RunSummary } from '../run/summary.js';
+import { withCellError } from './bounds/cell-error.js';
 import { findWorstRun } from './bounds/checks.js';
 import { findOverPeriod } from './bounds/error-budget.js';
 import { type Finding, findingOf, type SeedEvaluation, type Standard } from './bounds/finding.js';
@@ -140,7 +141,8 @@ export function createEvaluator(scenario: PlannedScenario, options: EvaluatorOpt
     },
     expectations: () =>
       expect.map((expectation, i) => {
-        const result = resultOf(expectation, bySeedOf(runs, 'evaluations', i));
+        const own = resultOf(expectation, bySeedOf(runs, 'evaluations', i));
+        const result = withCellError(own, expectation, scenario.plan?.cell?.error);
         const dilution = result.verdict !== 'fail' && evidence.dilutionOf(expectation);
         return dilution ? { ...result, dilution } : result;
       }),

@@ -43,6 +43,8 @@ export interface Request {
   readonly collector: Collector;
   /** Single runs that will probably be requested next. A driver may begin them on idle cores. */
   readonly upcoming?: readonly { readonly scenario: PlannedScenario; readonly seed: string }[];
+  /** A request without seeds tells the user why a long wait follows, and how long it is. */
+  readonly notice?: { readonly reason: string; readonly wait: string };
 }
 
 export type Procedure<T> = Generator<Request, T, void>;
@@ -98,6 +100,10 @@ export const isOfWholeRun = (bound: Expectation): boolean => isMetric(bound) && 
 export interface Purpose {
   /** Set for a value of a search, which steps outward if runs near saturation are too short for a verdict. */
   readonly isSearched?: boolean;
+  /** Set if the search checks the cell of its answer against the whole system, so that its other values need no check. */
+  readonly isCheckedLater?: boolean;
+  /** Set if the caller reads the record of a run, which must then have the full size. */
+  readonly needsFullSize?: boolean | undefined;
 }
 
 export interface Question extends Purpose {
@@ -178,6 +184,10 @@ export function* trialOf(
   const evaluator = evaluatorOf(scenario, models, stopping);
   yield { scenario, seeds, collector: stopping ? evaluator : { add: evaluator.add }, upcoming };
   return { scenario, evaluator };
+}
+
+export function* notice(scenario: PlannedScenario, reason: string, wait: string): Procedure<void> {
+  yield { scenario, seeds: [], collector: { add() {} }, notice: { reason, wait } };
 }
 
 /**

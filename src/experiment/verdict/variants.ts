@@ -15,8 +15,8 @@ import type { PlannedScenario } from '../run/run-plan.js';
 import { type Job, type Runner, runAll, type Work } from '../run/runs.js';
 import { needsPilots, type Pilot, pilotSeeds, settleWarmUp } from '../run/warm-up.js';
 import { withEqualPeriods } from './times/equal-periods.js';
-import { chooseTimes, hasOpenTimes, hasOpenWarmUp } from './times/horizon.js';
-import type { Procedure, Purpose } from './trials.js';
+import { chooseTimes, hasOpenSize, hasOpenTimes, hasOpenWarmUp } from './times/horizon.js';
+import type { Procedure, Purpose, Request } from './trials.js';
 
 export type { Collector };
 
@@ -137,7 +137,11 @@ export async function runProcedure<T>(
   try {
     for (let step = procedure.next(); ; step = procedure.next()) {
       if (step.done === true) return step.value;
-      const { scenario, seeds, collector, upcoming = [] } = step.value;
+      const { scenario, seeds, collector, upcoming = [], notice } = step.value;
+      if (notice) {
+        announce(notice, name, runner);
+        continue;
+      }
       const plan = { seeds, isPart: true, collect: () => collector };
       const running = runVariant({ ...point, scenario, simulateHere: keep?.(scenario) }, plan, runner);
       begun.push(
@@ -148,6 +152,15 @@ export async function runProcedure<T>(
   } finally {
     await Promise.all(begun);
   }
+}
+
+/** The reasons that each command has given. The variants of a study mostly share them. */
+const announced = new WeakMap<Runner['report'], Set<string>>();
+
+function announce({ reason, wait }: NonNullable<Request['notice']>, name: string, runner: Runner): void {
+  const known = announced.getOrInsert(runner.report, new Set());
+  if (!known.has(reason)) runner.report(`${name}: ${reason}. ${wait}.`);
+  known.add(reason);
 }
 
 /**
@@ -168,7 +181,8 @@ export async function withChosenTimes<P extends Variant>(
   isInterleaved = false,
 ): Promise<readonly P[]> {
   const stated = points.map(({ scenario }) => scenario);
-  if (!stated.some((each) => hasOpenTimes(each) || hasOpenWarmUp(each))) return points;
+  const isOpen = (each: PlannedScenario) => hasOpenTimes(each) || hasOpenWarmUp(each) || hasOpenSize(each);
+  if (!stated.some(isOpen)) return points;
   const chosen: PlannedScenario[] = [];
   for (const point of points)
     chosen.push(

@@ -12,6 +12,7 @@ import { worst } from '../../analysis/verdict.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Override } from '../../scenario/settings.js';
 import { timeSettings, withTimes } from '../run/other-times.js';
+import { withPlan } from '../run/run-plan.js';
 import type { RunSummary } from '../run/summary.js';
 import { addedWorkOf, ceilingOf } from './budget.js';
 import { FLOOR } from './constants.js';
@@ -92,7 +93,7 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
 
 /** The verdict of a variant, from the same first seed. It has times of its own if the file leaves them out. */
 function* decideChanged(question: Question, first: Trial, change: InputChange): Procedure<Decision> {
-  const stated = change(question.scenario);
+  const stated = withPlan(change(question.scenario), { cell: first.scenario.plan?.cell });
   const scenario = hasOpenTimes(stated)
     ? yield* chooseTimes(stated, question.models, question)
     : change(withTimes(first.scenario, {}));

@@ -45,7 +45,11 @@ export async function printTrace(file: string, options: TraceOptions, runner: Ru
   for (const name of nodes) checkNode(name, loaded.scenario);
   const seed = options.seed ?? loaded.scenario.seed;
   const { models } = loaded;
-  const scenario = withWarmUp(runProcedureHere(chooseTimes(loaded.scenario, models), models), models, [seed]);
+  const scenario = withWarmUp(
+    runProcedureHere(chooseTimes(loaded.scenario, models, { needsFullSize: true }), models),
+    models,
+    [seed],
+  );
   let chunk = '';
   const flush = () => {
     const isOpen = write(chunk);

@@ -66,15 +66,18 @@ export function runScenarios(
     ? [...runAll(what, parts, seedsOf(first, runs ?? 1))]
     : untilDecided(what, parts, first);
   // Scenarios with generated parts have no timing.
-  if (all[0]?.scenario.timing) questions.set(all, { scenario, models, hasFixedRuns });
+  if (all[0]?.scenario.timing) questions.set(all, { scenario, models, hasFixedRuns, ...FULL_SIZE });
   return all;
 }
 
 /** The results of `runScenarios` whose verdict may need further runs. */
 export const questions = new WeakMap<readonly Run[], Question>();
 
+/** A matcher may check the correctness of a run, so no run is a cell. */
+const FULL_SIZE = { needsFullSize: true } as const;
+
 const withChosenTimes = cached(({ scenario, models }: Runnable) =>
-  runProcedureHere(chooseTimes(scenario, models), models),
+  runProcedureHere(chooseTimes(scenario, models, FULL_SIZE), models),
 );
 
 function untilDecided(what: Runnable, parts: Parts, first: string): readonly Run[] {

@@ -96,6 +96,13 @@ export const TOP = settings({
     default: 1,
     doc: 'A factor for the budget of work. A larger budget decides closer bounds and reaches later times. A smaller one ends sooner, and the result says if that has reduced its evidence.',
   }),
+  scaleDown: estimable({
+    kind: 'count',
+    min: 1,
+    unlimited: true,
+    default: 'unlimited',
+    doc: 'The largest factor by which a large system may be scaled down to a cell. With 1, every run has the full size.',
+  }),
   plugins: estimable({
     ...ruled(
       'The paths of plugin modules. Each module exports either a family of models or one keyword, such as a distribution, a fault or an expectation.',

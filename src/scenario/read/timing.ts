@@ -21,7 +21,7 @@ export function withTiming(
   read: Scenario,
   root: Node,
   models: Models,
-  options: Pick<Timing, 'isContinued' | 'effort' | 'recurring' | 'isRecorded'>,
+  options: Pick<Timing, 'isContinued' | 'effort' | 'scaleDown' | 'recurring' | 'isRecorded'>,
 ): Scenario {
   const isStated = (path: string) => [nodeIn(root, path)].some((node) => node !== undefined && !isNull(node));
   const { warmUp, warmUpBy } = read;

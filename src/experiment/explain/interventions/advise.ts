@@ -121,8 +121,8 @@ function timesOfFailure(
     reasons.some(({ kind }) => kind === 'growing backlog')
   )
     return laterPeriod(shown, Math.round(continuedTo_s * SECOND));
-  const { isChosen, forced } = shown.plan ?? {};
-  return isChosen || forced || heldUntil_s !== undefined || extendedFrom_s || moved || leader
+  const { isChosen, forced, cell } = shown.plan ?? {};
+  return isChosen || cell || forced || heldUntil_s !== undefined || extendedFrom_s || moved || leader
     ? shown
     : undefined;
 }

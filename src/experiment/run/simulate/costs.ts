@@ -3,6 +3,7 @@
 import { type CostRecord, SECONDS_PER_MONTH } from '../../../analysis/cost.js';
 import { resultOf } from '../../../analysis/observed.js';
 import { measuredPeriod, type Period } from '../../../analysis/record/grid.js';
+import { factorOf } from '../../../analysis/record/scale.js';
 import type { RunRecord } from '../../../analysis/run-record.js';
 import { SECOND } from '../../../kernel/time.js';
 import type { Money } from '../../../scenario/money.js';
@@ -43,17 +44,20 @@ export function billingOf(current: () => Scenario, world: World): Billing | unde
       const period = to - warmUp;
       if (period <= 0) return record;
       const usage = observer ? resultOf(record, observer) : undefined;
-      const costs = nodes.flatMap((group) => {
+      const factor = factorOf(record.timeSeries.scale);
+      const costs = scenario.nodes.flatMap((group) => {
         const sizes = record.deployments?.find((each) => each.group === group.name)?.measured;
         const size = sizes === undefined ? group.count : sizes.billed / period;
         const from = usage?.has(group.name) ? meteredPeriod(group.name, scenario).from : warmUp;
         const jobs = loading(group.name, billedJobsOf(scenario, record.schedules), scenario);
-        return itemsOf(group, size, usage?.get(group.name), Math.max(1, to - from) / SECOND).map((cost) => {
-          const isOfSize = OF_SIZE.includes(cost.item);
-          if (isOfSize && group.lifecycle === undefined) return cost;
-          const covers = coverageOf(jobs, { from: isOfSize || to <= from ? warmUp : from, to });
-          return covers.least < 1 || covers.most > 1 ? { ...cost, covers } : cost;
-        });
+        return itemsOf(group, size, usage?.get(group.name), Math.max(1, to - from) / SECOND / factor).map(
+          (cost) => {
+            const isOfSize = OF_SIZE.includes(cost.item);
+            if (isOfSize && group.lifecycle === undefined) return cost;
+            const covers = coverageOf(jobs, { from: isOfSize || to <= from ? warmUp : from, to });
+            return covers.least < 1 || covers.most > 1 ? { ...cost, covers } : cost;
+          },
+        );
       });
       return { ...record, costs };
     },

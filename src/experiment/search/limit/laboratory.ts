@@ -1,6 +1,7 @@
 /** What the tests for metastable failures share: the design at any load, a way to run trials, and their scenarios. */
 
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
+import { factorOf } from '../../../analysis/record/scale.js';
 import type { RunPeriod } from '../../../analysis/results/follow-up.js';
 import { triggerText } from '../../../analysis/results/stability.js';
 import { type Duration, SECOND } from '../../../kernel/time.js';
@@ -10,6 +11,7 @@ import type { LoadedScenario, ScenarioFile } from '../../../scenario/source.js';
 import { type Examination, type Examined, rateIn } from '../../collapse/examine.js';
 import type { Design } from '../../collapse/triggers.js';
 import type { Load } from '../../run/load.js';
+import { type CellPlan, withPlan } from '../../run/run-plan.js';
 import type { Runner } from '../../run/runs.js';
 import { extremesOf } from '../../verdict/statistics/extremes.js';
 import { withPeriod } from '../../verdict/times/horizon.js';
@@ -26,6 +28,8 @@ export interface AtLimit {
   readonly work: number;
   /** The period of those runs, if the file states none. */
   readonly period?: RunPeriod | undefined;
+  /** Their cell, which the trials use too. Rates and operations are then those of the cell. */
+  readonly cell: CellPlan | undefined;
   readonly seed: string;
 }
 
@@ -55,7 +59,8 @@ export function createLaboratory(limit: AtLimit, load: number, stated: number, r
   const settingsAt = (at: number) => [...limit.settings, ...limit.load.settingsAt(at)];
   const { modelFiles } = source.loadAgain(limit.settings);
   // The mean rate of a load that varies is below its peak, at which the trials run.
-  const perLoad = Math.max(rateIn(metrics) / limit.load.stated, Number(limit.load.unit === '1/s'));
+  const factor = factorOf(metrics.scale);
+  const perLoad = Math.max(rateIn(metrics) / limit.load.stated, Number(limit.load.unit === '1/s')) / factor;
   return {
     source,
     seed,
@@ -66,14 +71,15 @@ export function createLaboratory(limit: AtLimit, load: number, stated: number, r
     affordable:
       (Math.max(0, runner.budget?.left ?? Infinity) * rateIn(metrics) * metrics.duration) /
       SECOND /
-      limit.work,
+      limit.work /
+      factor,
     replays,
     settingsAt,
     rounded: (at) => (limit.load.unit === 'count' ? Math.ceil(at) : Number(at.toPrecision(2))),
     designAt(at, changes = []) {
       const loaded = source.loadAgain([...settingsAt(at), ...changes]);
       const scenario = {
-        ...withPeriod(loaded.scenario, limit.period),
+        ...withPlan(withPeriod(loaded.scenario, limit.period), { cell: limit.cell }),
         seed,
         warmUp: metrics.warmUp,
         warmUpBy: { kind: 'time' },

@@ -160,6 +160,7 @@ async function explained(
     metrics: chosen.evaluation.metrics,
     work: costOf(chosen.evaluation.trial),
     period: result.answer!.period,
+    cell: chosen.evaluation.trial.scenario.plan?.cell,
     seed: result.seeds[0]!,
   };
   // A search that has found no limit ends at a load that is arbitrary, and costly to simulate.

@@ -43,7 +43,8 @@ export async function bottleneckOf(
     // Other expectations, such as a recovery, may be invalid without the faults.
     ...(hasPass || texts.length === 0 ? [] : [{ path: 'expect', value: JSON.stringify(texts) }]),
   ];
-  const shown = hasPass && times.length === 0 && timed.plan?.isChosen ? timed : undefined;
+  const shown =
+    (hasPass && times.length === 0 && timed.plan?.isChosen) || timed.plan?.cell ? timed : undefined;
   const bench = createBench({ source, settings }, 'confirming the bottleneck', runner, shown);
   const { scenario } = bench.load([]) ?? {};
   if (scenario === undefined) return {};

@@ -130,7 +130,7 @@ function withTimesOf({ evaluation: { trial, events } }: TestedValue, scenario: S
   const timed = withTimes(
     scenario,
     { warmUp, duration: isConstant ? Math.min(duration, warmUp + length) : duration, shift, open: [] },
-    { isChosen: plan?.isChosen, isBrief: plan?.isBrief, outage: plan?.outage },
+    { isChosen: plan?.isChosen, isBrief: plan?.isBrief, cell: plan?.cell, outage: plan?.outage },
   );
   return { ...timed, expect: timed.expect.filter(isBounded) };
 }

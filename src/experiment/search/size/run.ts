@@ -26,6 +26,7 @@ import { hasOpenTimes, withPeriod } from '../../verdict/times/horizon.js';
 import { seedsText } from '../../verdict/until-ci.js';
 import { collectFinished, runVariant } from '../../verdict/variants.js';
 import type { Axis } from './axis.js';
+import { confirmedAtFullSize } from './cell.js';
 import { evidenceOptionsOf } from './evidence.js';
 import { exceedsFacts, questionAbout, withQuestion } from './facts.js';
 import { findSize, PRECISION, type SizingOptions } from './find.js';
@@ -83,17 +84,35 @@ export interface Sizing extends Pick<SizingOptions, 'isEndless'> {
 const UNCONFIRMED = 'The answer has passed only its measured period, and may fail in a longer run';
 
 /** Runs the sizing. Returns `undefined` if it was interrupted before the first value was evaluated. */
-export async function runSizing(
+export async function runSizing(sizing: Sizing, runner: Runner): Promise<Sized | undefined> {
+  const [sized, options] = await searched(sizing, runner);
+  if (sized === undefined || sized.interrupted) return sized;
+  const confirmed = await confirmedAtFullSize({ ...sized.result, ...sized }, options);
+  if (confirmed === undefined)
+    return { ...sized, interrupted: true, result: { ...sized.result, interrupted: true } };
+  if ('again' in confirmed) {
+    runner.report(`${sizing.source.file}: searching again with more of the system, because ${confirmed.why}`);
+    return runSizing({ ...sizing, fixed: [...sizing.fixed, confirmed.again] }, runner);
+  }
+  const found = { ...sized, result: { ...sized.result, ...confirmed } };
+  return sizing.isFollowUp
+    ? found
+    : withFactsChecked(found, options, (number) => nameOf(sizing.axis, number));
+}
+
+const nameOf = ({ parameter, describe }: Axis, number: number): string =>
+  `${parameter.path}=${describe(number).text}`;
+
+async function searched(
   { source, fixed, axis, request, isFollowUp, command = 'size', isEndless }: Sizing,
   runner: Runner,
-): Promise<Sized | undefined> {
+): Promise<readonly [Sized | undefined, SizingOptions]> {
   const { file } = source;
   const { confidence, slo, surviving } = request;
   const precision = request.precision ?? precisionOf(axis);
   const base = await source.load(fixed);
   const { name: scenario, question } = base.scenario;
   const { parameter, describe } = axis;
-  const nameOf = (number: number) => `${parameter.path}=${describe(number).text}`;
   const scenarioAt = (number: number) =>
     withVariedFaultsPinned(source.loadAgain([...fixed, ...axis.settingsAt(number)]).scenario, [
       parameter.path,
@@ -112,8 +131,9 @@ export async function runSizing(
     variantAt: (number) => ({
       ...base,
       scenario: scenarioAt(number),
-      name: `${file}: ${nameOf(number)}`,
+      name: `${file}: ${nameOf(axis, number)}`,
       isSearched: true,
+      isCheckedLater: true,
     }),
     saturationOf: (value) => estimated ?? saturationOf(parameter, value.evaluation.trial.scenario, value),
     describe,
@@ -122,7 +142,7 @@ export async function runSizing(
   const { undecided, interrupted, tried, measured, chosen, notes, ...outcome } = sized;
   const after = `interrupted after ${formatCount(outcome.variants.length, 'value')}`;
   if (interrupted && !isFollowUp) runner.report(after);
-  if (outcome.variants.length === 0) return undefined;
+  if (outcome.variants.length === 0) return [undefined, options];
   const { seeds } = options;
   const cautions = [
     ...(same === undefined ? [] : adviceOnMinimum(scenarioAt(chosen!.number), scenarioAt(same), base.models)),
@@ -156,8 +176,7 @@ export async function runSizing(
     rerun: rerunOf(command, file, request, seeds, runner.options),
     files: {},
   };
-  const found = { result, undecided, interrupted, tried, measured, chosen };
-  return isFollowUp || interrupted ? found : withFactsChecked(found, options, nameOf);
+  return [{ result, undecided, interrupted, tried, measured, chosen }, options];
 }
 
 /**
@@ -167,7 +186,7 @@ export async function runSizing(
 async function withFactsChecked(
   sized: Sized,
   options: SizingOptions,
-  nameOf: (number: number) => string,
+  textOf: (number: number) => string,
 ): Promise<Sized> {
   const { chosen, tried, result } = sized;
   const { range, variantAt, runner } = options;
@@ -179,7 +198,7 @@ async function withFactsChecked(
       ? value.number + Math.trunc(moved - value.number)
       : Number(moved.toPrecision(3));
     const other = Math.min(range.to, Math.max(range.from, round));
-    const named = (number: number) => ({ ...variantAt(number), text: nameOf(number) });
+    const named = (number: number) => ({ ...variantAt(number), text: textOf(number) });
     return questionAbout(
       value,
       [named(value.number), other === value.number ? undefined : named(other)],

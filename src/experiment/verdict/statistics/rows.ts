@@ -7,6 +7,7 @@
 
 import type { MetricSubject } from '../../../analysis/metrics/measure.js';
 import { BUSIEST, ENDINGS, QUEUE_FULL, statsOf } from '../../../analysis/metrics/metrics.js';
+import { factorOf, isScalable, nodeRatioOf } from '../../../analysis/record/scale.js';
 import type { MetricResult, Row } from '../../../analysis/results/result.js';
 import { isRowOf } from '../../../analysis/results/subject.js';
 import { mean, meanInterval } from '../../../analysis/stats/interval.js';
@@ -76,7 +77,12 @@ export function countsOf(
       const stats = statsOf(run.metrics, name, operation, 'always');
       const endings = stats.degraded > 0 ? ([...ENDINGS, 'degraded'] as const) : ENDINGS;
       return endings.map(
-        (metric): Count => ({ metric, of: name, operation: operation ?? ALL, value: stats[metric] }),
+        (metric): Count => ({
+          metric,
+          of: name,
+          operation: operation ?? ALL,
+          value: factorOf(run.metrics.scale) * stats[metric],
+        }),
       );
     }),
   );
@@ -87,6 +93,7 @@ export function countsOf(
 /** Counts, for each station, its nodes, its arrivals and the customers that it dropped. */
 function customers({ metrics }: RunSummary): readonly Count[] {
   const stations = [...metrics.stations.values()];
+  const factor = factorOf(metrics.scale);
   return stations.flatMap((station): Count[] => {
     const { arrivals, dropped, queueFull, nodes, busiest, time } = station;
     const count = (metric: string, value: number) => ({
@@ -96,20 +103,26 @@ function customers({ metrics }: RunSummary): readonly Count[] {
       value,
     });
     return [
-      count('nodes', nodes),
-      ...(nodes > 1 && time > 0 ? [count(BUSIEST, busiest / time)] : []),
-      count('arrivals', arrivals),
-      ...(queueFull > 0 ? [count(QUEUE_FULL, queueFull)] : []),
-      ...[...dropped].map(([why, value]) => count(`dropped: ${why}`, value)),
+      count('nodes', Math.round(nodeRatioOf(metrics.scale, station.group) * nodes)),
+      ...(nodes > 1 && time > 0 ? [count(BUSIEST, ((station.thinning ?? 1) * busiest) / time)] : []),
+      count('arrivals', factor * arrivals),
+      ...(queueFull > 0 ? [count(QUEUE_FULL, factor * queueFull)] : []),
+      ...[...dropped].map(([why, value]) => count(`dropped: ${why}`, factor * value)),
     ];
   });
 }
 
-function counters({ counters: list }: RunSummary): readonly Count[] {
+function counters({ counters: all, metrics: { scale } }: RunSummary): readonly Count[] {
+  const list = all.filter(({ node }) => isScalable(scale, groupOf(node)));
   const sums = Map.groupBy(list, ({ node, name }) => JSON.stringify([groupOf(node), name]));
   return [...sums.values()].map((alike): Count => {
     const { node, name: metric } = alike[0]!;
-    return { metric, of: groupOf(node), operation: ALL, value: sumOf(alike, ({ value }) => value) };
+    return {
+      metric,
+      of: groupOf(node),
+      operation: ALL,
+      value: factorOf(scale) * sumOf(alike, ({ value }) => value),
+    };
   });
 }
 

@@ -5,6 +5,7 @@
 
 import { stationKey } from '../../../analysis/metrics/station.js';
 import { windowStep } from '../../../analysis/metrics/windows.js';
+import { factorOf } from '../../../analysis/record/scale.js';
 import type { Drift, Stock } from '../../../analysis/record/stocks.js';
 import type { GrowingBacklog } from '../../../analysis/results/steadiness.js';
 import { isOverload, RISE_MIN } from '../../../analysis/stats/drift.js';
@@ -16,6 +17,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import { dailyIn } from '../../../scenario/time-of-day.js';
 import { dayOf } from '../../../scenario/timing.js';
 import { isInstant } from '../../../sim/faults/index.js';
+import { scaleOf } from '../../run/cell.js';
 import { changesOf, hasLastingLoad } from '../../run/stated-changes.js';
 import { queuesBefore } from '../hazards/index.js';
 import { type AtGuard, type Observed, usedStations } from './observations.js';
@@ -42,9 +44,19 @@ export function findGrowth(observed: Observed): Growth {
   }
   return {
     drifts: drifts.sort((a, b) => a.reachedAt - b.reachedAt || b.perSecond - a.perSecond),
-    backlogs: backlogs.sort((a, b) => b.growth_per_s - a.growth_per_s),
+    backlogs: backlogs
+      .map((each) => ofWholeSystem(each, factorOf(scaleOf(scenario))))
+      .sort((a, b) => b.growth_per_s - a.growth_per_s),
   };
 }
+
+const ofWholeSystem = (backlog: GrowingBacklog, factor: number): GrowingBacklog => ({
+  ...backlog,
+  from: factor * backlog.from,
+  to: factor * backlog.to,
+  growth_per_s: factor * backlog.growth_per_s,
+  ...(backlog.queueLimit && { queueLimit: Math.round(factor * backlog.queueLimit) }),
+});
 
 /** The backlogs of runs whose trends say nothing about an overload, or else `undefined`. There are none if a change is still to come. */
 function backlogsWithoutTrend(observed: Observed): GrowingBacklog[] | undefined {

@@ -91,7 +91,7 @@ const statedTimes = ({ timing }: Scenario): Duration[] =>
   );
 
 /** A queue takes several times as long to fill as its jobs last. */
-const leastWarmUp = (stated: Scenario): Instant =>
+export const leastWarmUp = (stated: Scenario): Instant =>
   roundUp(Math.max(ARRIVAL, 2 * GROWTH * Math.max(0, ...statedTimes(stated))));
 
 /** The time for the operations of one seed, and for enough of each client group. It is infinite unless all arrive evenly. */
@@ -148,21 +148,18 @@ const slowestTimeIn = (trial: Trial): Duration =>
 
 /** Every resource counts, also one for which no client waits. */
 const fillingTime = ({ scenario, evaluator }: Trial): Duration =>
-  GROWTH * Math.max(0, ...resourcesIn(evaluator.merged).map((each) => memoryOf(each, scenario)));
+  GROWTH *
+  Math.max(0, ...resourcesIn(evaluator.merged).map((each) => memoryOf(each, serviceTimeOf(each, scenario))));
+
+function serviceTimeOf({ completed, windows }: ResourceMetrics, { warmUp, duration }: Scenario): Duration {
+  return (sumOf(windows, (each) => each.busy) * (1 - warmUp / duration)) / Math.max(1, completed);
+}
 
 /** The correlation time of the busiest node or key, as if it were an M/M/c queue. */
-function memoryOf(resource: ResourceMetrics, { warmUp, duration }: Scenario): Duration {
-  const { capacity, completed, windows, isRate, isMemory } = resource;
+export function memoryOf(resource: ResourceMetrics, serviceTime: Duration): Duration {
+  const { capacity: servers, isRate, isMemory } = resource;
   const load = utilisationOf(resource);
   if (!load || isMemory) return 0;
-  const busy = sumOf(windows, (each) => each.busy) * (1 - warmUp / duration);
-  const service = isRate ? SECOND : busy / Math.max(1, completed);
-  return correlationTime({
-    load,
-    service,
-    servers: capacity,
-    variability: 1,
-    room: Infinity,
-    patience: Infinity,
-  });
+  const service = isRate ? SECOND : serviceTime;
+  return correlationTime({ load, service, servers, variability: 1, room: Infinity, patience: Infinity });
 }

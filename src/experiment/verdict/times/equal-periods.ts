@@ -3,6 +3,7 @@
 import type { Scenario } from '../../../scenario/scenario.js';
 import { withTimes } from '../../run/other-times.js';
 import type { PlannedScenario } from '../../run/run-plan.js';
+import { withPlan } from '../../run/run-plan.js';
 import { changesOf } from '../../run/stated-changes.js';
 import { hasOpenTimes, hasOpenWarmUp, warmUpMax } from './horizon.js';
 
@@ -21,7 +22,8 @@ export function withEqualPeriods(
     (each, i) => each.duration + (changesOf(each).length > 0 ? shiftOf(i) : warmUp - each.warmUp),
   );
   const to = latest(({ plan }, i) => (plan?.outage?.to ?? 0) + shiftOf(i));
-  return stated.map((own, i) => {
+  return stated.map((unplanned, i) => {
+    const own = withPlan(unplanned, { cell: chosen[i]!.plan?.cell });
     if (!hasOpenTimes(own))
       return hasOpenWarmUp(own) ? withTimes(own, { warmUp: Math.min(warmUp, warmUpMax(own)) }) : own;
     const outage = chosen[i]!.plan?.outage;

@@ -20,6 +20,7 @@ import {
   windowsOf,
 } from '../../../scenario/timing.js';
 import { isPermanent } from '../../../sim/faults/index.js';
+import { scaledDown, scaleOf } from '../../run/cell.js';
 import { mayResize } from '../../run/constant-load.js';
 import { continuing } from '../../run/earlier-runs.js';
 import { bordersOf } from '../../run/grid.js';
@@ -39,6 +40,8 @@ import {
   regularWork,
 } from '../../run/stated-changes.js';
 import { shareOfFloor } from '../budget.js';
+import { chooseCell } from '../cell/choose.js';
+import { isLargeSystem } from '../cell/first-cell.js';
 import { BEGINNING, CLEAR_FACTOR, FLOOR, GROWTH, LEAD, LENGTH, SEEDS } from '../constants.js';
 import { operationsOf } from '../evaluator.js';
 import {
@@ -81,11 +84,33 @@ export const withPeriod = (scenario: Scenario, period: RunPeriod | undefined): S
       })
     : scenario;
 
-/** Returns the scenario with all its times fixed. */
+/** Whether it is still to be chosen if a cell runs in place of the whole system. */
+export const hasOpenSize = (scenario: PlannedScenario): boolean =>
+  (scenario.plan?.cell ? hasOpenTimes(scenario) : !scenario.plan?.isBrief) && isLargeSystem(scenario);
+
+/** Returns the scenario with its size and all its times fixed. Brief runs at full size come before a cell, except in a search. */
 export function* chooseTimes(
   stated: PlannedScenario,
   models: Models,
   purpose: Purpose = {},
+): Procedure<PlannedScenario> {
+  const mayBeBrief =
+    hasOpenTimes(stated) && !stated.timing!.recurring && startOfChanges(stated) === undefined;
+  const brief = () => briefPeriod(withPlan(stated, { cell: undefined }), models);
+  const isSearch = purpose.isCheckedLater === true && hasOpenSize(stated);
+  const found = mayBeBrief && !isSearch && !scaleOf(stated) ? yield* brief() : undefined;
+  if (found !== undefined) return found;
+  if (purpose.needsFullSize || !hasOpenSize(stated)) return yield* ordinaryTimes(stated, models, purpose);
+  return yield* chooseCell(stated, models, purpose, function* (sized) {
+    const late = mayBeBrief && isSearch && !scaleOf(sized) ? yield* brief() : undefined;
+    return late ?? (yield* ordinaryTimes(sized, models, purpose));
+  });
+}
+
+function* ordinaryTimes(
+  stated: PlannedScenario,
+  models: Models,
+  purpose: Purpose,
 ): Procedure<PlannedScenario> {
   if (!hasOpenTimes(stated))
     return hasOpenWarmUp(stated)
@@ -94,12 +119,12 @@ export function* chooseTimes(
   const { recurring } = stated.timing!;
   if (recurring) {
     // Pilot runs need no episodes.
-    const steady = yield* chooseTimes(withoutRecurring(stated), models, purpose);
+    const steady = yield* chooseTimes(withoutRecurring(stated), models, { ...purpose, needsFullSize: true });
     return { ...steady, timing: { ...steady.timing!, recurring } };
   }
   const chosen =
     startOfChanges(stated) === undefined
-      ? ((yield* briefPeriod(stated, models)) ?? (yield* ordinaryPeriod(stated, models, purpose)))
+      ? steadyPeriod(stated, yield* settling(stated, models), purpose)
       : yield* periodOfChanges(yield* withStart(stated, models, purpose), models);
   // Reading the pilot run costs nothing in its own thread, whereas another would have to replay it.
   if (chosen.duration <= (earlierRun(chosen, stated.seed)?.endedAt ?? 0))
@@ -115,7 +140,7 @@ const fixed = (stated: PlannedScenario, warmUp: Instant, duration: Instant): Pla
 /** A minute, or the time for one seed's share of the floor if that is shorter. */
 function usualLength(scenario: Scenario): Duration {
   const rate = sumOf(
-    scenario.clients,
+    scaledDown(scenario).clients,
     ({ arrivals }) => rateOf(arrivals, arrivals.kind === 'profile' ? Infinity : 0) ?? Number.NaN,
   );
   // The number of nodes changes only a few times a minute.
@@ -156,19 +181,16 @@ function* warmUpWithin(stated: PlannedScenario, models: Models): Procedure<Insta
 // A constant system
 
 /** Chooses the times anew for a scenario whose brief runs have shown something slow. */
-export const insteadOfBrief = (
+export function insteadOfBrief(
   brief: PlannedScenario,
   models: Models,
   purpose: Purpose,
-): Procedure<PlannedScenario> =>
-  ordinaryPeriod(withTimes(brief, { open: ['duration', 'warmUp'] }, { isBrief: undefined }), models, purpose);
-
-function* ordinaryPeriod(
-  stated: PlannedScenario,
-  models: Models,
-  purpose: Purpose,
 ): Procedure<PlannedScenario> {
-  return steadyPeriod(stated, yield* settling(stated, models), purpose);
+  const stated = withTimes(brief, { open: ['duration', 'warmUp'] }, { isBrief: undefined });
+  const timed = (sized: PlannedScenario) => ordinaryTimes(sized, models, purpose);
+  // A search has tried a cell before the brief runs.
+  const mayScale = hasOpenSize(stated) && !purpose.isCheckedLater && !purpose.needsFullSize;
+  return mayScale ? chooseCell(stated, models, purpose, timed) : timed(stated);
 }
 
 function* settling(stated: PlannedScenario, models: Models): Procedure<Pilot> {
@@ -239,7 +261,7 @@ function periodOfOverload(
  */
 function sampleLength(trial: Trial, most: Duration, { isSearched }: Purpose): Duration {
   const { scenario, evaluator } = trial;
-  const { warmUp, duration, expect, clients, faults } = scenario;
+  const { warmUp, duration, expect, clients, faults } = scaledDown(scenario);
   const rate =
     sumOf(clients, ({ arrivals }) => rateOf(arrivals, 0) ?? 0) / SECOND ||
     operationsOf(evaluator.merged) / (duration - warmUp);

@@ -1,0 +1,78 @@
+/** Finds the smallest cell that can stand for a large system, or says why it runs at its full size. */
+
+import { formatDuration } from '../../../kernel/format.js';
+import { SECOND } from '../../../kernel/time.js';
+import type { Models } from '../../../scenario/source.js';
+import { divisionsOf, scaleOf } from '../../run/cell.js';
+import { type CellPlan, type PlannedScenario, withPlan } from '../../run/run-plan.js';
+import { engineOf } from '../../run/simulate/engine.js';
+import { CELL, SEEDS } from '../constants.js';
+import { notice, type Procedure, type Purpose, trialOf } from '../trials.js';
+import { checkCell, FULL_SIZE } from './check.js';
+import { firstCellOf, leastDurationOf, peakRateOf } from './first-cell.js';
+import { type Objection, strainIn } from './strain.js';
+
+type Timed = (planned: PlannedScenario) => Procedure<PlannedScenario>;
+
+/**
+ * Returns the scenario with its size and its times fixed.
+ *
+ * @param timed chooses the times
+ */
+export function* chooseCell(
+  stated: PlannedScenario,
+  models: Models,
+  purpose: Purpose,
+  timed: Timed,
+): Procedure<PlannedScenario> {
+  const isAllowed = stated.timing!.scaleDown >= CELL.factorMin;
+  let next = stated.plan?.cell ?? (isAllowed ? firstCellOf(stated) : '');
+  while (typeof next !== 'string' && next.factorMax > 1) {
+    const found: PlannedScenario | Objection = yield* tried(
+      withPlan(stated, { cell: next }),
+      models,
+      purpose,
+      timed,
+    );
+    if (!('why' in found)) return found;
+    next = largerCell(stated, next, found) ?? found.why;
+  }
+  if (typeof next === 'string' && next !== '') yield* announced(stated, models, next);
+  return yield* timed(withPlan(stated, { cell: FULL_SIZE }));
+}
+
+function* tried(
+  planned: PlannedScenario,
+  models: Models,
+  { isCheckedLater }: Purpose,
+  timed: Timed,
+): Procedure<PlannedScenario | Objection> {
+  const cell = planned.plan!.cell!;
+  const check = isCheckedLater || cell.error ? undefined : yield* checkCell(planned, models);
+  if (check && 'why' in check) return check;
+  const chosen = yield* timed(check ? withPlan(planned, { cell: { ...cell, error: check.error } }) : planned);
+  return strainIn(yield* trialOf(chosen, models, [chosen.seed]), check?.excesses) ?? chosen;
+}
+
+/** A group that lacks its true load is first divided exactly. Returns `undefined` if a further cell would save too little. */
+function largerCell(stated: PlannedScenario, cell: CellPlan, { group }: Objection): CellPlan | undefined {
+  const { kept, busy } = cell;
+  const factorIn = (plan: CellPlan) => scaleOf(withPlan(stated, { cell: plan }))?.factor ?? 1;
+  const isDivisible = divisionsOf(stated, kept).some(({ name }) => name === group);
+  const larger =
+    isDivisible && !busy.includes(group!)
+      ? { factorMax: cell.factorMax, kept, busy: [...busy, group!] }
+      : { factorMax: factorIn(cell) / CELL.step, kept, busy };
+  return (group === undefined || isDivisible) && factorIn(larger) >= CELL.factorMin ? larger : undefined;
+}
+
+function* announced(stated: PlannedScenario, models: Models, why: string): Procedure<void> {
+  const operations = (SEEDS.min * peakRateOf(stated) * leastDurationOf(stated)) / SECOND;
+  const time = operations * CELL.operationTime[engineOf(stated, models, {}).name];
+  if (time >= CELL.announced)
+    yield* notice(
+      stated,
+      `simulating the full size, because ${why}`,
+      `A verdict will take roughly ${formatDuration(Number(time.toPrecision(1)))} on one core, or more`,
+    );
+}
