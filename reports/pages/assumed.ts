@@ -54,7 +54,7 @@ function textOf(
     case 'held memory':
       return `${assumption}: requests used this memory while they waited for a thread, up to ${number} at a node`;
     case 'event':
-      return `${assumption}: ${event} (${number} per run)`;
+      return `${assumption}: ${event}${amount > 0 ? ` (${number} per run)` : ''}`;
     case 'waited':
       return `${assumption}: work waited, in a queue of ${number} on average`;
     case 'withstood':

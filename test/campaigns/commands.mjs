@@ -24,6 +24,7 @@ export const CAMPAIGNS = {
   errata: [BUILD, 'node test/zoo/errata.mjs'],
   established: [BUILD, `${FULL} test/campaigns/metamorphic/established`],
   exhaustive: [BUILD, `${FULL} test/experiment/hunt/exhaustive`],
+  cells: [BUILD, 'node test/campaigns/cells/compare.mjs'],
   facts: [BUILD, `${FULL} test/campaigns/facts`],
   fencing: [BUILD, hunt('coordination/fencing-hunt.yaml')],
   'full-size': [BUILD, `${FULL} test/campaigns/full-size`],

@@ -78,7 +78,9 @@ export function resourceSeries(record: TimeSeries, resource: Resource): Series[]
   const perNode = population > 1 ? ' per node' : '';
   const byNode = (most: number) => (period: Period) =>
     extremesOf(usesIn(record, resource, period).map(({ busy, time }) => Math.min(most, busy / time)));
-  if (kind === 'level') return [series('mean', `${name}${perNode}`, 'count', byNode(Infinity), 'level')];
+  // A model's level may count the nodes or the work of a cell.
+  if (kind === 'level')
+    return record.scale ? [] : [series('mean', `${name}${perNode}`, 'count', byNode(Infinity), 'level')];
   if (kind === 'burst')
     return [series('spent', `${name} spent${perNode}`, 'ratio', byNode(1), 'utilisation')];
   const limited = members[0]!.capacity < Infinity ? utilisationSeries(record, resource) : [];

@@ -36,7 +36,9 @@ export function seriesOf(record: TimeSeries, quantiles: readonly number[] = []):
     ...record.resources.flatMap((each) =>
       (each.kind === 'nodes' ? nodeSeries : resourceSeries)(record, each),
     ),
-    ...record.measures.flatMap((each) => measureSeries(record, each, wanted)),
+    ...record.measures.flatMap((each) =>
+      record.scale && each.unit === 'count' ? [] : measureSeries(record, each, wanted),
+    ),
     ...Array.from(
       Map.groupBy(
         record.counters.filter(({ node }) => isScalable(record.scale, groupOfNode(node))),

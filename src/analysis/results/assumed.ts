@@ -26,7 +26,7 @@ const assumedValue = record('An unstated value that acted.', {
   ).exactOptional(),
   at: text('In a search, the tested value at which it acted, if that is not the answer.').exactOptional(),
   amount: number(
-    'The mean over the runs. It is a number of requests or events in a whole run, including the warm-up for timeouts. For `waited` it is the mean queue length, for `held memory` the longest queue of a node, and for `load` and `withstood` it is 1.',
+    'The mean over the runs. It is a number of requests or events in a whole run, including the warm-up for timeouts. For `waited` it is the mean queue length, for `held memory` the longest queue of a node, and for `load` and `withstood` it is 1. In a cell, the events of a model are not counted, and it is 0.',
   ),
 });
 

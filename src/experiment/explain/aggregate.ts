@@ -185,7 +185,9 @@ function trackStatistics(scenario: Scenario, evaluator: Evaluator) {
     estimates: () => (estimates ??= estimate(statistics, readings, { merged, tails, shares, steadiness })),
     measured: () =>
       (measures ??= measureRows(
-        runs.map((run) => run.measures.filter(({ key }) => !isSampled(key))),
+        runs.map((run) =>
+          run.measures.filter(({ key, unit }) => !isSampled(key) && !(merged.scale && unit === 'count')),
+        ),
         isSteady(steadiness),
       )),
   };

@@ -1,5 +1,5 @@
 /** Lists the unstated values that acted in the runs of a scenario. */
-import { factorOf, nodeRatioOf } from '../../analysis/record/scale.js';
+import { factorOf } from '../../analysis/record/scale.js';
 import { type Assumed, EFFECTS } from '../../analysis/results/assumed.js';
 import { sumOf } from '../../kernel/collect.js';
 import { settingOf } from '../../scenario/defaults/unstated.js';
@@ -23,15 +23,10 @@ export function assumedIn(
     const effect = EFFECTS.find((one) => meanOf(one) > (watch?.kind === 'limit' ? NEGLIGIBLE_QUEUE : 0));
     if (effect === undefined) return [];
     const event = watch?.kind === 'fact' ? watch.event : watch && 'name' in watch && watch.name;
-    // In a cell, a model's events are counted as if each belonged to a node, which is the lower estimate.
-    const factor = event
-      ? nodeRatioOf(scale, each.group)
-      : ['load', 'held memory'].includes(effect)
-        ? 1
-        : factorOf(scale);
-    return [
-      { setting: settingOf(each), value, effect, ...(event && { event }), amount: factor * meanOf(effect) },
-    ];
+    const factor = ['load', 'held memory'].includes(effect) ? 1 : factorOf(scale);
+    // The events of a model may belong to nodes or to requests, so a cell does not tell their number.
+    const amount = event && scale ? 0 : factor * meanOf(effect);
+    return [{ setting: settingOf(each), value, effect, ...(event && { event }), amount }];
   });
   assumed.sort((a, b) => EFFECTS.indexOf(a.effect) - EFFECTS.indexOf(b.effect));
   return assumed.length === 0 ? {} : { assumed };

@@ -8,6 +8,7 @@
  */
 
 import type { Scale } from '../../analysis/record/scale.js';
+import { groupOfNode } from '../../analysis/record/time-series.js';
 import type { FaultRecord } from '../../analysis/run-record.js';
 import { cached } from '../../kernel/cached.js';
 import { greatest, numbersFrom } from '../../kernel/collect.js';
@@ -106,9 +107,12 @@ function wholeFaultRecord(fault: FaultRecord, scenario: Scenario, scale: Scale):
     const copies = Number(number) > coordinators ? 1 + Math.floor((group.count - Number(number)) / size) : 1;
     return numbersFrom(0, copies).map((i) => `${name}/${Number(number) + i * size}`);
   });
+  const inOrder = Map.groupBy(nodes, groupOfNode)
+    .values()
+    .flatMap((own) => own.sort((a, b) => a.length - b.length || (a < b ? -1 : 1)));
   const affected =
     fault.affected === fault.nodes.length ? nodes.length : Math.round(scale.factor * fault.affected);
-  return { ...fault, nodes, affected };
+  return { ...fault, nodes: [...inOrder], affected };
 }
 
 const multipleOf = (step: number, least: number): number => step * Math.ceil(least / step - 1e-9);

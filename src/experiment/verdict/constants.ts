@@ -125,6 +125,9 @@ export const CELL = {
   /** The most operations that it spends on filling the queues. They never fill above the utilisation `overloaded`. */
   checkWarmUpMax: 200_000,
   overloaded: 0.98,
+  /** It gives the system at most this long to react to a fault, and repeats its run on a cell at most this often. */
+  reaction: 60 * SECOND,
+  matchedRunsMax: 500,
   /** A cell may differ from the whole system by this share, and by this many standard errors. */
   tolerance: 0.07,
   errors: 2.5,

@@ -80,7 +80,7 @@ const EVENTS_PER_READING = 250_000;
 
 function reporterOf(
   { kernel, recorder }: World,
-  { warmUp, duration }: Scenario,
+  { warmUp, duration, clients }: Scenario,
   listener: ClockListener | undefined,
   refused: RunClock['refused'],
 ): () => void {
@@ -94,7 +94,10 @@ function reporterOf(
       nextReading += EVENTS_PER_READING;
       soFar = valuesOf(recorder, { from: warmUp, to: duration });
     }
-    listener!({ now: Math.min(kernel.now, duration), duration, ...(soFar && { soFar, refused }) });
+    // The time before the first client begins takes no work, so it would distort the speed.
+    const idle = clients.length === 0 ? 0 : Math.min(warmUp, ...clients.map(({ from }) => from));
+    const now = Math.max(0, Math.min(kernel.now, duration) - idle);
+    listener!({ now, duration: duration - idle, ...(soFar && { soFar, refused }) });
   };
 }
 

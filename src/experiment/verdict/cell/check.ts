@@ -4,9 +4,6 @@
  * The whole system is idle while its timers react to a fault, so only a fraction of a second costs the full load.
  */
 
-import { formatQuantile } from '../../../analysis/format.js';
-import { finiteQuantileOf } from '../../../analysis/metrics/histogram.js';
-import { type OperationStats, requestsOf, statsOf, succeededOf } from '../../../analysis/metrics/metrics.js';
 import { type ResourceMetrics, resourcesIn, utilisationOf } from '../../../analysis/metrics/resource.js';
 import { stationKey } from '../../../analysis/metrics/station.js';
 import { roundUp } from '../../../analysis/stats/round-up.js';
@@ -17,13 +14,15 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import type { Models } from '../../../scenario/source.js';
 import { entriesOf } from '../../../scenario/timing.js';
 import { actionText, type Fault, faultText, isInstant, isPermanent } from '../../../sim/faults/index.js';
-import { scaledDown } from '../../run/cell.js';
+import { scaledDown, scaleOf } from '../../run/cell.js';
 import { type CellError, type PlannedScenario, withPlan } from '../../run/run-plan.js';
+import { seedsOf } from '../../run/simulate.js';
 import { withSteadyLoad } from '../../run/steady-load.js';
 import { CELL, GROWTH, LEAD } from '../constants.js';
-import { reactionTimeOf } from '../times/adaptation.js';
+import { operationsOf } from '../evaluator.js';
 import { leastWarmUp, memoryOf } from '../times/brief.js';
 import { isComplete, type Procedure, type Trial, trialOf } from '../trials.js';
+import { type Difference, differencesIn, shiftsIn } from './differences.js';
 import { type Excesses, excessesOf } from './excess.js';
 import { peakRateOf } from './first-cell.js';
 import { type Objection, strainIn } from './strain.js';
@@ -33,24 +32,17 @@ export interface Check {
   readonly excesses: Excesses;
 }
 
-/** The runs of the cell and of the whole system in one state. */
-interface Pair {
-  readonly cell: Trial;
+/** The faults that are in place together, as if they lasted for the whole run, and the time that the system gets to react. */
+interface State {
+  readonly faults: readonly Fault[];
+  readonly from: Instant;
+}
+
+interface WholeRun {
   readonly whole: Trial;
-  /** How far the queues of the whole system had time to fill. Those of an overload never do. */
-  readonly queues: 'full' | 'filling' | 'growing';
+  /** Whether its queues had the time to fill. */
+  readonly isSteady: boolean;
 }
-
-/** A statistic of a client group in the whole system, compared with the cell. */
-interface Difference {
-  readonly name: string;
-  readonly kind: 'latency' | 'failures';
-  /** For a latency, a share of the cell's value. It is positive if the whole system is worse. */
-  readonly amount: number;
-  readonly isLarge: boolean;
-}
-
-const QUANTILES = [0.5, 0.99];
 
 /** @param isOneSided whether the cell may be worse than the whole system */
 export function* checkCell(
@@ -61,60 +53,66 @@ export function* checkCell(
   const differences: Difference[] = [];
   const excesses = new Map<string, number>();
   const shifts: CellError['shifts'][number][] = [];
-  for (const faults of statesOf(planned)) {
-    const cell = yield* cellTrialOf(planned, faults, models);
+  for (const state of statesOf(planned)) {
+    const cell = yield* cellTrialOf(planned, state, models);
     const strain = strainIn(cell);
     if (strain) return strain;
-    const pair = yield* withWhole(cell, planned, models);
-    const during =
-      faults.length > 0 ? ` with ${faults.map(({ action }) => actionText(action)).join(' and ')}` : '';
-    if (!isComplete(pair.whole)) return { why: `a check of the whole system${during} was stopped` };
-    for (const [key, excess] of excessesOf(cell, pair.whole))
+    const { whole, isSteady } = yield* wholeRunOf(planned, state, cell, models);
+    const during = state.faults
+      .map(({ action }, i) => ` ${i === 0 ? 'with' : 'and'} ${actionText(action)}`)
+      .join('');
+    if (!isComplete(whole)) return { why: `a check of the whole system${during} was stopped` };
+    for (const [key, excess] of excessesOf(cell, whole))
       excesses.set(key, Math.max(excess, excesses.get(key) ?? 0));
     const hot = strainIn(cell, excesses);
     if (hot) return hot;
-    const own = differencesIn(pair).filter(({ amount }) => amount > 0 || pair.queues !== 'growing');
-    const isTwoSided = pair.queues === 'full' && !isOneSided;
-    const large = own.find(({ isLarge, amount }) => isLarge && (amount > 0 || isTwoSided));
+    const largeIn = (trial: Trial) =>
+      differencesIn(trial, whole).find(({ isLarge, amount }) => isLarge && (amount > 0 || !isOneSided));
+    const compared = !isSteady || largeIn(cell) ? ((yield* matchedTo(whole, planned, models)) ?? cell) : cell;
+    const large = largeIn(compared);
     if (large) return { why: `a cell misses the ${large.name}${during}` };
-    differences.push(...own);
-    if (pair.queues !== 'growing') shifts.push(...shiftsIn(pair));
+    differences.push(...differencesIn(compared, whole));
+    shifts.push(...shiftsIn(compared, whole));
   }
   const largest = (kind: Difference['kind']) =>
     Math.max(0, ...differences.flatMap((each) => (each.kind === kind ? Math.abs(each.amount) : [])));
   return { error: { latency: largest('latency'), failures: largest('failures'), shifts }, excesses };
 }
 
-/** The sets of faults that are in place together, each as if it lasted for the whole run. */
-function statesOf({ faults }: Scenario): readonly (readonly Fault[])[] {
+function statesOf({ faults }: Scenario): readonly State[] {
   const lasting = entriesOf(faults).filter(({ action }) => !isInstant(action));
   const inPlaceAt = (time: Instant) =>
     lasting.filter(({ at, duration = Infinity }) => at <= time && time < at + duration);
-  const states = [faults.filter(isPermanent), ...lasting.map(({ at }) => inPlaceAt(at))].map((state) =>
-    state.map(({ action }): Fault => {
-      const fault = { action, at: 0, duration: undefined };
-      return { ...fault, text: faultText(fault) };
+  const states = [faults.filter(isPermanent), ...lasting.map(({ at }) => inPlaceAt(at))].map(
+    (own): State => ({
+      faults: own.map(({ action }) => {
+        const fault = { action, at: 0, duration: undefined };
+        return { ...fault, text: faultText(fault) };
+      }),
+      from: Math.min(CELL.reaction, Math.max(0, ...own.map(({ duration = Infinity }) => duration))),
     }),
   );
-  return [...new Map(states.map((state) => [state.map(({ text }) => text).join(), state])).values()];
+  return [...new Map(states.map((each) => [each.faults.map(({ text }) => text).join(), each])).values()];
 }
 
 /** The time in which this many operations arrive. */
 const timeFor = (operations: number, scenario: Scenario): Duration =>
   roundUp(Math.ceil((operations * SECOND) / peakRateOf(scenario)));
 
-function* cellTrialOf(planned: PlannedScenario, faults: readonly Fault[], models: Models): Procedure<Trial> {
+function cellTrialOf(planned: PlannedScenario, state: State, models: Models): Procedure<Trial> {
   const least = leastWarmUp(planned);
-  const length = Math.max(timeFor(2 * CELL.checkOperations, scaledDown(planned)), GROWTH * least);
-  const from = faults.length > 0 ? yield* reactionTimeOf(burstOf(planned, faults, 0, 0, length), models) : 0;
+  const length = Math.max(timeFor(CELL.checkOperations, scaledDown(planned)), GROWTH * least);
   const lead = roundUp(Math.max(least, Math.ceil(LEAD * length)));
-  return yield* trialOf(burstOf(planned, faults, from, lead, length), models, [planned.seed]);
+  return trialOf(burstOf(planned, state, lead, length), models, [planned.seed]);
 }
 
-/** Runs the whole system in the same state, for as short a time as the cell's queues allow. */
-function* withWhole(cell: Trial, planned: PlannedScenario, models: Models): Procedure<Pair> {
-  const { faults, clients } = cell.scenario;
-  const from = Math.min(...clients.map((each) => each.from));
+/** Runs the whole system for as short a time as the queues of the cell allow. */
+function* wholeRunOf(
+  planned: PlannedScenario,
+  state: State,
+  cell: Trial,
+  models: Models,
+): Procedure<WholeRun> {
   const [least, most] = [leastWarmUp(planned), timeFor(CELL.checkWarmUpMax, planned)];
   const resources = resourcesIn(cell.evaluator.merged);
   const serviceOf = (resource: ResourceMetrics) => serviceTimeOf(resource, cell);
@@ -130,8 +128,27 @@ function* withWhole(cell: Trial, planned: PlannedScenario, models: Models): Proc
   const jobs = roundUp(Math.ceil(CELL.checkJobs * Math.max(0, ...uneven.map(serviceOf))));
   const measured = Math.max(timeFor(CELL.checkOperations, planned), Math.min(jobs, most));
   const full = withPlan(planned, { cell: FULL_SIZE, isBrief: true });
-  const whole = yield* trialOf(burstOf(full, faults, from, warmUp, measured), models, [planned.seed]);
-  return { cell, whole, queues: isOverloaded ? 'growing' : warmUp < filled ? 'filling' : 'full' };
+  const whole = yield* trialOf(burstOf(full, state, warmUp, measured), models, [planned.seed]);
+  return { whole, isSteady: warmUp >= filled && !isOverloaded };
+}
+
+/**
+ * The short run of the whole system may not have reached the state of the cell's longer one: its queues still fill, or its callers
+ * have yet to learn of a failure. Many equally short runs of the cell are in the same state. Returns `undefined` if they are too few.
+ */
+function* matchedTo(
+  { scenario, evaluator }: Trial,
+  planned: PlannedScenario,
+  models: Models,
+): Procedure<Trial | undefined> {
+  const each = operationsOf(evaluator.merged) / scaleOf(planned)!.factor;
+  const runs = Math.ceil(CELL.checkOperations / 2 / each);
+  if (runs > CELL.matchedRunsMax) return undefined;
+  return yield* trialOf(
+    withPlan(scenario, { cell: planned.plan!.cell }),
+    models,
+    seedsOf(planned.seed, runs),
+  );
 }
 
 export const FULL_SIZE = { factorMax: 1, kept: [], busy: [] } as const;
@@ -139,8 +156,7 @@ export const FULL_SIZE = { factorMax: 1, kept: [], busy: [] } as const;
 /** A run that is idle until `from`, and then has the peak load. The load ends soon after the measured period. */
 function burstOf(
   planned: PlannedScenario,
-  faults: readonly Fault[],
-  from: Instant,
+  { faults, from }: State,
   lead: Duration,
   length: Duration,
 ): PlannedScenario {
@@ -161,64 +177,4 @@ function burstOf(
 function serviceTimeOf({ group, name }: ResourceMetrics, { evaluator }: Trial): Duration {
   const station = evaluator.merged.stations.get(stationKey(group, name));
   return station ? station.areas.busy / Math.max(1, station.served) : 0;
-}
-
-const differencesIn = ({ cell, whole }: Pair): readonly Difference[] =>
-  cell.scenario.clients.flatMap(({ name }) => {
-    const statsIn = ({ evaluator }: Trial) => statsOf(evaluator.merged, name, undefined, 'always');
-    const [ofCell, ofWhole] = [statsIn(cell), statsIn(whole)];
-    if (requestsOf(ofCell) * requestsOf(ofWhole) === 0) return [];
-    return [
-      failureDifference(name, ofCell, ofWhole),
-      ...QUANTILES.flatMap((quantile) => latencyDifference(name, quantile, ofCell, ofWhole) ?? []),
-    ];
-  });
-
-/** The standard error of the difference between two shares. */
-const errorOf = (share: number, a: number, b: number): number =>
-  Math.sqrt(share * (1 - share) * (1 / a + 1 / b));
-
-function failureDifference(name: string, cell: OperationStats, whole: OperationStats): Difference {
-  const shareOf = (stats: OperationStats) => 1 - succeededOf(stats) / requestsOf(stats);
-  const amount = shareOf(whole) - shareOf(cell);
-  const larger = Math.max(shareOf(whole), shareOf(cell));
-  const allowed =
-    CELL.tolerance * larger + CELL.errors * errorOf(larger, requestsOf(cell), requestsOf(whole));
-  return {
-    name: `share of failures of ${name}`,
-    kind: 'failures',
-    amount,
-    isLarge: Math.abs(amount) > allowed,
-  };
-}
-
-/** Sampling error is allowed for in the rank, because a percentile may lie between two modes. */
-function latencyDifference(
-  name: string,
-  quantile: number,
-  cell: OperationStats,
-  whole: OperationStats,
-): Difference | undefined {
-  const error = CELL.errors * errorOf(quantile, succeededOf(cell), succeededOf(whole));
-  const [low, middle, high] = [-error, 0, error].map((by) =>
-    quantile + error < 1 ? finiteQuantileOf(cell.latency, quantile + by) : undefined,
-  );
-  const own = finiteQuantileOf(whole.latency, quantile);
-  if (!own || !low || !middle) return undefined;
-  const isLarge = own < low / (1 + CELL.tolerance) || own > (high ?? Infinity) * (1 + CELL.tolerance);
-  return {
-    name: `${formatQuantile(quantile)} of ${name}`,
-    kind: 'latency',
-    amount: own / middle - 1,
-    isLarge,
-  };
-}
-
-function shiftsIn({ cell, whole }: Pair): CellError['shifts'] {
-  const ofWhole = whole.evaluator.expectations();
-  return cell.evaluator.expectations().flatMap(({ metric }, i) => {
-    const other = ofWhole[i]!.metric?.value;
-    if (metric?.value == null || other == null || other === metric.value) return [];
-    return { metric: metric.name, from: metric.value, to: other };
-  });
 }

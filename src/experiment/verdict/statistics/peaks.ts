@@ -18,7 +18,7 @@ export function peakRows(scenario: Scenario, { stations, runs, ...windowed }: Me
   const all = [...stations.values()];
   return all.flatMap((station): readonly Row[] => {
     const { windows, areas, time } = station;
-    const servers = station.servers / imbalanceOf(station);
+    const servers = station.servers / imbalanceOf(station) / (station.thinning ?? 1);
     if (servers === Infinity) return [];
     const value = wholeWindows(windowed, windows).reduce(
       (most, { busy, capacity = windowed.step * runs * servers }) => Math.max(most, busy / capacity || 0),

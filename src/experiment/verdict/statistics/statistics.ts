@@ -15,6 +15,7 @@ import {
 } from '../../../analysis/metrics/measure.js';
 import { type Metrics, type OperationStats, statsOf, timeOf } from '../../../analysis/metrics/metrics.js';
 import type { StationMetrics } from '../../../analysis/metrics/station.js';
+import { factorOf } from '../../../analysis/record/scale.js';
 import type { NoResponse, NoValue } from '../../../analysis/results/result.js';
 import { CONFIDENCE, type Interval } from '../../../analysis/stats/interval.js';
 import { shareInterval } from '../../../analysis/stats/share-interval.js';
@@ -113,7 +114,12 @@ export function readMetrics(statistics: readonly Metric[], metrics: Metrics): re
     const key = JSON.stringify([of, operation ?? null, during]);
     const stats = cache.get(key) ?? statsOf(metrics, of, operation, during);
     cache.set(key, stats);
-    return measureStats(stats, timeOf(metrics, during, of), what, momentsOf(metrics, what));
+    return measureStats(
+      stats,
+      timeOf(metrics, during, of) / factorOf(metrics.scale),
+      what,
+      momentsOf(metrics, what),
+    );
   };
   return statistics.map(({ what, scale }) => {
     const measured = what.station === undefined ? ofClients(what) : measure(metrics, what);

@@ -8,38 +8,27 @@
 import { roundUp } from '../../../analysis/stats/round-up.js';
 import { sumOf } from '../../../kernel/collect.js';
 import type { Duration, Instant } from '../../../kernel/time.js';
+import { SECOND } from '../../../kernel/time.js';
 import type { Models } from '../../../scenario/source.js';
-import { scaledDown } from '../../run/cell.js';
+import { scaledDown, scaleOf } from '../../run/cell.js';
 import { rateOf } from '../../run/load.js';
 import { withTimes } from '../../run/other-times.js';
 import type { PlannedScenario } from '../../run/run-plan.js';
 import { slowestTimerOf } from '../../run/slowest-timer.js';
-import { LEAD, LENGTH, LIGHT_RATE } from '../constants.js';
+import { CELL, LENGTH, LIGHT_RATE } from '../constants.js';
 import { isComplete, type Procedure, trialOf } from '../trials.js';
 
 /** Twice the time for which operations fail, because other seeds may take longer. It is 0 if the failures never end. */
 export function* adaptationTime(stated: PlannedScenario, models: Models): Procedure<Duration> {
   if (totalRateOf(stated) <= LIGHT_RATE) return 0;
-  const light = withLoad(stated, LIGHT_RATE);
-  const longest = longestReaction(stated, models);
+  const longest = roundUp(Math.max(LENGTH.withoutRate, 2 * slowestTimerOf({ scenario: stated, models })));
+  // Otherwise this run would cost as much as a measured run of a cell.
+  const most = scaleOf(stated) ? (CELL.checkOperations * SECOND) / longest : Infinity;
+  const light = withLoad(stated, Math.min(LIGHT_RATE, most));
   const rough = yield* timeWithin(longest, light, models);
   // The windows of a long run are wide, and every second of warm-up is costly at the full load.
   return rough > 0 && 2 * rough < longest ? (yield* timeWithin(2 * rough, light, models)) || rough : rough;
 }
-
-/** When the system has done all that it will do about its faults, whether or not that ends the failures. */
-export function* reactionTimeOf(stated: PlannedScenario, models: Models): Procedure<Instant> {
-  const duration = longestReaction(stated, models);
-  const clients = stated.clients.map((group) => ({ ...group, until: duration }));
-  const light = withTimes(withLoad({ ...stated, clients }, LIGHT_RATE), { warmUp: 0, duration, open: [] });
-  const { stocks } = (yield* trialOf(light, models, [light.seed])).evaluator.steadiness;
-  return roundUp(
-    Math.ceil(Math.min(duration, (1 + 2 * LEAD) * stocks.transient(({ kind }) => kind !== 'use'))),
-  );
-}
-
-const longestReaction = (scenario: PlannedScenario, models: Models): Instant =>
-  roundUp(Math.max(LENGTH.withoutRate, 2 * slowestTimerOf({ scenario, models })));
 
 const totalRateOf = (scenario: PlannedScenario): number =>
   sumOf(scaledDown(scenario).clients, ({ arrivals }) => rateOf(arrivals, 0) ?? 0);
