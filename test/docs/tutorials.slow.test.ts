@@ -5,34 +5,59 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { mismatches, runAll, unwrapped } from '../support/documents.js';
-import { projectOutside, projectWithoutCode } from '../support/outside.js';
+import { blocksOf, mismatches, runAll, unwrapped } from '../support/documents.js';
+import { once } from '../support/once.js';
+import { projectOutside } from '../support/outside.js';
 
-describe('the tutorial on sizing', () => {
-  const project = projectWithoutCode();
+describe('the tutorial on models', () => {
+  const TUTORIAL = 'docs/tutorials/write-a-model.md';
+  const project = projectOutside();
   afterAll(project.remove);
-  const ran = runAll('docs/tutorials/size-a-service.md', project);
+  const ran = once(() => runAll(TUTORIAL, project));
+  const withText = (text: string) => ran().filter(({ command }) => command.includes(text));
+  const codesOf = (text: string) => withText(text).map(({ code }) => code);
 
-  test('each command prints what the page shows, with the expected exit code', () => {
-    expect(mismatches(ran)).toEqual([]);
-    expect(ran.map(({ code }) => code)).toEqual([1, 0, 0, 0]);
+  test('the commands print what is shown', () => expect(mismatches(ran())).toEqual([]));
+
+  test('the bug needs a fault, and both the hunt and the property test find it', () => {
+    expect(ran().slice(0, 3)).toMatchObject([{ code: 0 }, { code: 1 }, { code: 1 }]);
   });
 
-  test('the service needs 3 nodes, or 4 to survive a crash, and 4 nodes sustain 144/s', () => {
-    const [, size, surviving, limit] = ran.map(unwrapped);
-    expect([size, surviving].map((text) => /count = (\d+)/.exec(text!)?.[1])).toEqual(['3', '4']);
-    expect(/\d+\/s/.exec(limit!)?.[0]).toBe('144/s');
+  test('the fixed model passes the property test, the other tests and all hunts', () => {
+    expect(codesOf('register.test.js')).toEqual([1, 0]);
+    const others = ['more.test.js', 'honest.mjs', 'hunted.yaml', 'monitored.mjs', 'searched.yaml'];
+    expect(others.flatMap(codesOf)).toEqual([0, 0, 0, 0, 0]);
+  });
+
+  test('a service that calls another passes, but fails if it retries writes', () => {
+    expect(codesOf('front.yaml')).toEqual([0, 1]);
+  });
+
+  test('the nodes eventually agree, but not without repeated announcements', () => {
+    expect(codesOf('highest.yaml')).toEqual([0, 1]);
+    expect(withText('highest.yaml')[1]!.output).toMatch(/all-agree became false/);
+  });
+
+  test.each([1, 2])('the replay that command %d prints can be pasted, and reproduces the failure', (i) => {
+    const [, command] = /Replay: (npx foretell replay \S+)/.exec(ran()[i]!.output)!;
+    const buggy = blocksOf(TUTORIAL).find(({ file }) => file === 'register.mjs')!;
+    writeFileSync(join(project.folder, 'register.mjs'), buggy.text);
+    const { output } = project.run(command!);
+    expect(output).toMatch(/^FAIL/m);
+    expect(output).toMatch(/reproduced the recorded run/);
   });
 });
 
 describe('the tutorial on real code', () => {
-  const project = projectOutside();
+  const project = projectOutside({ without: ['fast-check'] });
   afterAll(project.remove);
-  const ran = runAll('docs/tutorials/real-code.md', project);
 
-  test('the test fails as the page shows, and passes after the fix', () => {
+  test('the tests find a lost like and a negative stock, and pass after the fixes', () => {
+    const ran = runAll('docs/tutorials/real-code.md', project);
     expect(mismatches(ran).map(({ output }) => output)).toEqual([]);
-    expect(ran.map(({ code }) => code)).toEqual([1, 1, 0]);
+    expect(ran.map(({ code }) => code)).toEqual([1, 1, 0, 1, 0]);
+    expect(unwrapped(ran[1]!)).toContain('504');
+    expect(unwrapped(ran[3]!)).toContain('"stock":-1');
   });
 });
 
@@ -48,17 +73,5 @@ describe('the tutorial on Go', () => {
     const store = join(project.folder, 'store.go');
     writeFileSync(store, readFileSync(store, 'utf8').replace('journal.Sync()', ''));
     expect(project.run('npx foretell hunt broadcast.yaml --runs 100 --no-shrink').code).toBe(1);
-  });
-});
-
-describe('the tutorial on PostgreSQL', () => {
-  const project = projectOutside();
-  afterAll(project.remove);
-
-  test('the test finds a negative stock, and passes after the fix', () => {
-    const ran = runAll('docs/tutorials/postgres.md', project);
-    expect(mismatches(ran).map(({ output }) => output)).toEqual([]);
-    expect(ran.map(({ code }) => code)).toEqual([1, 0]);
-    expect(unwrapped(ran[0]!)).toContain('"stock":-1');
   });
 });

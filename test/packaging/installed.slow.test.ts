@@ -6,7 +6,7 @@ import { existsSync, mkdtempSync, readdirSync, realpathSync, symlinkSync, writeF
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { blocksOf, matchesPrinted, type Ran, runAll } from '../support/documents.js';
+import { blocksOf, matchesPrinted, type Ran, runAll, unwrapped } from '../support/documents.js';
 import { read } from '../support/links.js';
 import { DOCUMENTED_URL, packInto, projectIn, QUIET } from '../support/outside.js';
 
@@ -33,11 +33,18 @@ describe('the first tutorial', () => {
 
   test('each command prints what the page shows, with the expected exit code', () => {
     expect(ran.filter(({ printed, output }) => !matchesPrinted(printed, output))).toEqual([]);
-    expect(ran.map(({ code }) => code)).toEqual([0, 1, 0, 1]);
+    expect(ran.map(({ code }) => code)).toEqual([0, 1, 0, 1, 1, 0, 0, 0]);
   });
 
   test('the crash lowers the availability to 82 %', () => {
     expect(ran[1]!.output).toMatch(/✗ availability\(users\) > 99%\s+82\.\d %/);
+  });
+
+  test('the order service needs 3 nodes, or 4 to survive a crash, and 4 nodes sustain 144/s', () => {
+    const [size, surviving, limit] = ran.slice(-3).map(unwrapped);
+    expect([size, surviving].map((text) => /count = (\d+)/.exec(text!)?.[1])).toEqual(['3', '4']);
+    expect(/\d+\/s/.exec(limit!)?.[0]).toBe('144/s');
+    expect(limit).toMatch(/vulnerable/);
   });
 
   test('the report is at the path that the page gives', () => {

@@ -1,7 +1,7 @@
 /**
  * `foretell/testing`: property tests of distributed designs with vitest and fast-check.
  *
- * See docs/tutorials/property-tests.md.
+ * See docs/tutorials/write-a-model.md.
  */
 import './vitest.js';
 import { checkOptional } from '../files/optional-packages.js';
