@@ -47,7 +47,7 @@ test('the shipped workflow writes the comment that the guide shows', () => {
   const line = jobs.compare.steps.find(({ run = '' }) => run.includes('foretell compare')).run as string;
   const args = line.replace(/ >.*/, '').replace('"origin/$GITHUB_BASE_REF"', 'main').split(' ').slice(2);
   const { status, stdout } = foretell(...args, '--no-report');
-  const shown = blocksOf('docs/how-to/designs-in-git.md').find(
+  const shown = blocksOf('docs/how-to/write-a-design-document.md').find(
     ({ language }) => language === 'markdown',
   )!.text;
   expect(matchesPrinted(shown, stdout) ? shown : stdout).toBe(shown);
