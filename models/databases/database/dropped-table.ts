@@ -2,7 +2,7 @@
  * The administrator's request `drop-table`, and the recovery from it. A table is a class of keys.
  *
  * The recovery rewinds the whole database, as point-in-time recovery does (PostgreSQL 17 manual, §25.3.5). See
- * docs/how-to/disaster-recovery.md.
+ * docs/how-to/availability.md.
  */
 import { demand, type Json, type MicroOp, type Model, type Request } from '../../../src/model/index.js';
 import { covers, type Drop, type Rewind } from './dropped-table/commands.js';
