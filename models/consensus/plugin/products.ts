@@ -35,7 +35,7 @@ export const products: readonly Product[] = [
     names: ['byzantine', 'bft', 'twin'],
     model: 'consensus/pbft',
     about:
-      'A key-value store that tolerates f Byzantine nodes among 3f + 1. The fault `twin` makes a node Byzantine. See docs/how-to/byzantine-faults.md.',
+      'A key-value store that tolerates f Byzantine nodes among 3f + 1. The fault `twin` makes a node Byzantine. See docs/how-to/hunt.md.',
     approximation: 'Cryptography takes no time, and no message is forged.',
     snippet: `db:
   model: consensus/pbft

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { program } from '../../../src/host/cli/program.js';
 
-const GUIDE = '../../../docs/how-to/run-on-many-machines.md';
+const GUIDE = '../../../docs/how-to/hunt.md';
 
 const textOf = (name: string) =>
   readFileSync(new URL(`../../../src/host/fleet/${name}`, import.meta.url), 'utf8');
