@@ -1,5 +1,5 @@
 /**
- * A real PostgreSQL server, which programs reach over TCP with their own drivers. See docs/how-to/real-postgresql.md.
+ * A real PostgreSQL server, which programs reach over TCP with their own drivers. See docs/how-to/run-real-code.md.
  *
  * The model decides when each command runs, and runs the server's timers. The server executes the SQL.
  */
