@@ -140,7 +140,7 @@ export const TOP = settings({
     listOf(ref('expectation')),
   ),
   unknown: supported(
-    'The paths of settings whose real values are not known, such as nodes.api.params.cores. Until such a setting has a value, the commands warn that their answer ignores it. An item with the keys `setting` and `atLeast` states the least number of threads or connections that is possible. An item with the keys `setting`, `guess` and `reason` records a guessed value instead. The commands print its reason for as long as the setting has that value.',
+    'The paths of settings whose real values are not known, such as nodes.api.params.cores. Until such a setting has a value, a verdict that would rest on it is inconclusive. An item with the keys `setting` and `atLeast` states the least number of threads or connections that is possible. An item with the keys `setting`, `guess` and `reason` records a guessed value instead. The commands print its reason for as long as the setting has that value.',
     listOf({ anyOf: [{ type: 'string' }, BOUNDED, GUESS] }),
   ),
   report: supported(
