@@ -6,14 +6,14 @@ const ROOT = new URL('../../scenarios/', import.meta.url);
 
 /** The title of each folder, and its guides in docs/how-to. */
 const TOPICS = {
-  capacity: ['Capacity planning', 'estimate', 'daily-traffic'],
+  capacity: ['Capacity planning', 'size-and-cost'],
   services: ['Services, timeouts and retries', 'client-libraries'],
   traffic: ['Load balancers', 'load-balancers'],
   overload: ['Overload and rate limits', 'overload'],
   tenants: ['Tenants', 'isolate-tenants'],
-  scaling: ['Autoscaling and cost', 'autoscaling', 'serverless', 'cost'],
+  scaling: ['Autoscaling and cost', 'autoscaling', 'serverless', 'size-and-cost'],
   releases: ['Releases and alerts', 'rollouts', 'alerts'],
-  regions: ['Zones and regions', 'zones-and-regions', 'global-routing', 'disaster-recovery'],
+  regions: ['Zones and regions', 'zones-and-regions', 'global-routing', 'availability'],
   caching: ['Caches', 'caches', 'size-a-cache', 'erasure'],
   cdn: ['HTTP proxies and CDNs', 'http-proxies'],
   databases: ['Databases', 'databases'],
