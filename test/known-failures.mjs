@@ -8,7 +8,7 @@
  * @type {readonly { id: string, right: string, today: string | RegExp }[]}
  */
 export const KNOWN_FAILURES = [
-  // docs/explanation/accuracy.md describes these four systems.
+  // The systems whose estimates miss the tolerance in docs/contributing/commands.md.
   {
     id: 'agreement/designs/job-scheduler.yaml: on the minute',
     right: 'every estimate within 10 % of the runs',
