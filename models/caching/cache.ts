@@ -1,4 +1,4 @@
-/** A cache server: sharded, replicated, and empty after a restart. See docs/how-to/caches.md. */
+/** A cache server: sharded, replicated, and empty after a restart. See docs/components/caches.md. */
 
 import {
   asFact,

@@ -1,5 +1,5 @@
 /**
- * A caching HTTP proxy, or one tier of a CDN, in front of any model. docs/how-to/http-proxies.md describes the parameters.
+ * A caching HTTP proxy, or one tier of a CDN, in front of any model. docs/components/caches.md describes the parameters.
  *
  * Each node has a separate cache, which is empty after a restart.
  */

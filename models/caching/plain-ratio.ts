@@ -1,6 +1,6 @@
 /**
  * A cache with a plain hit ratio. It stores no values: each read hits with a fixed probability, and a hit returns the
- * store's current value. A node that begins empty first refills; see `refill.ts` and docs/how-to/caches.md.
+ * store's current value. A node that begins empty first refills; see `refill.ts` and docs/components/caches.md.
  */
 import {
   type AppliesWhen,

@@ -1,4 +1,4 @@
-/** A service with an in-process cache. All calls to `upstream` go through the cache. See docs/how-to/caches.md. */
+/** A service with an in-process cache. All calls to `upstream` go through the cache. See docs/components/caches.md. */
 import { type Model, scalable } from '../../src/model/index.js';
 import { rule } from '../kit/rule.js';
 import { checkService, serve, serviceDemand, serviceParams, serviceResources } from '../kit/service.js';

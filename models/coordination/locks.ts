@@ -1,4 +1,4 @@
-/** A lock service with leases. Its clients are in `client/`. See docs/how-to/locks-and-leases.md. */
+/** A lock service with leases. Its clients are in `client/`. See docs/components/replication.md. */
 import {
   type Duration,
   defaultRules,

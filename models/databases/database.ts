@@ -2,7 +2,7 @@
  * A relational database as applications use it: a primary with replicas, query times, transactions and an outbox.
  *
  * It combines the transaction engine of `transactions/store` with the protocol of `replication/leader-follower`. The
- * defaults follow PostgreSQL, with Patroni for failovers. See docs/how-to/databases.md.
+ * defaults follow PostgreSQL, with Patroni for failovers. See docs/components/databases.md.
  */
 
 import {

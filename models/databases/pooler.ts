@@ -2,7 +2,7 @@
  * A connection pooler in transaction mode, such as PgBouncer. Many client connections share a few server connections.
  *
  * The server connections are those of the policy `connection: postgres`, which also closes them. The model decides when
- * to open one, and passes a request on only when one is idle. See docs/how-to/databases.md.
+ * to open one, and passes a request on only when one is idle. See docs/components/databases.md.
  */
 import {
   type Context,

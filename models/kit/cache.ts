@@ -1,4 +1,4 @@
-/** A cache with JSON keys for use in models. See docs/how-to/eviction-policies.md. */
+/** A cache with JSON keys for use in models. See docs/components/caches.md. */
 
 import type { Json } from '../../src/model/index.js';
 import { type CacheSettings, cacheParams, policyOf } from './cache/params.js';

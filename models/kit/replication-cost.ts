@@ -3,7 +3,7 @@
  *
  * Most of it is paid for each batch, which is what one sync covers. A batch occupies a core after its sync, and the
  * writes that arrive meanwhile form the next one, so a write costs less under load. The rule was measured with etcd 3.5.16,
- * PostgreSQL 18.6 and Valkey 9.1.0; see docs/how-to/choose-replication.md.
+ * PostgreSQL 18.6 and Valkey 9.1.0; see docs/components/replication.md.
  */
 import {
   asFact,

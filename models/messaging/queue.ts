@@ -1,5 +1,5 @@
 /**
- * A message broker with one work queue or topic. docs/how-to/queues.md describes its use.
+ * A message broker with one work queue or topic. docs/components/queues.md describes its use.
  *
  * The queue itself is a state machine (`queue/machine.ts`). The leader converts publishes, consumer responses and
  * timers into commands for it. The commands are stored in a Raft log, or in a journal if the broker has one node or

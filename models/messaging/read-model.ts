@@ -1,6 +1,6 @@
 /**
  * A read model (CQRS): a copy of a database that is updated by messages and therefore lags behind. See
- * docs/how-to/message-delivery.md.
+ * docs/components/queues.md.
  *
  * Messages may arrive twice and in any order, so each row stores its version. A session's token is the highest
  * version that the session has written or read.

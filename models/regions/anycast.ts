@@ -1,6 +1,6 @@
 /**
  * An anycast address, which several regions announce. Unlike DNS, it has no caches that keep a withdrawn route. See
- * docs/how-to/global-routing.md.
+ * docs/components/regions.md.
  */
 import { type Context, forwards, type Model, nameService } from '../../src/model/index.js';
 import { routedDemand } from './routing/demand.js';

@@ -1,4 +1,4 @@
-/** A DNS record with health checks. See docs/how-to/global-routing.md. */
+/** A DNS record with health checks. See docs/components/regions.md. */
 import {
   type Context,
   change,

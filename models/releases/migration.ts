@@ -2,7 +2,7 @@
  * The data access layer of an application while it moves from one store to another (the strangler pattern).
  *
  * The stages are dual writes with a backfill, shadow reads, a gradual cut-over of the reads, and the retirement of the
- * old store. Until then, the old store orders the writes. See docs/how-to/move-to-a-new-store.md.
+ * old store. Until then, the old store orders the writes. See docs/components/databases.md.
  */
 import {
   type CallResult,

@@ -1,4 +1,4 @@
-/** Monitoring that scrapes counters and histograms, evaluates alerts and answers queries. See docs/how-to/alerts.md. */
+/** Monitoring that scrapes counters and histograms, evaluates alerts and answers queries. See docs/components/releases.md. */
 import {
   type Context,
   duration,

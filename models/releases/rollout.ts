@@ -1,4 +1,4 @@
-/** A controller that releases new versions of a group. See docs/how-to/rollouts.md. */
+/** A controller that releases new versions of a group. See docs/components/releases.md. */
 import {
   FIRST_VERSION,
   followsPlan,

@@ -1,6 +1,6 @@
 /**
  * An autoscaler, which sets the size of one group. It samples metrics over a window, and receives them after a delay.
- * See docs/how-to/autoscaling.md.
+ * See docs/components/pods.md.
  */
 import {
   type Context,

@@ -1,7 +1,7 @@
 /**
  * The entry point of a serverless function. It starts instances of another group on demand, and removes idle instances.
  *
- * The instances are ordinary nodes, so each has its own connection pools and caches. See docs/how-to/serverless.md.
+ * The instances are ordinary nodes, so each has its own connection pools and caches. See docs/components/pods.md.
  */
 import {
   defaultRules,

@@ -1,4 +1,4 @@
-/** The node lifecycle controller of Kubernetes. See docs/how-to/zones-and-regions.md. */
+/** The node lifecycle controller of Kubernetes. See docs/components/regions.md. */
 
 import {
   type Context,

@@ -1,6 +1,6 @@
 /**
  * A service that consumes a partitioned log. Its node group is one consumer group, and each node contains the client
- * library. docs/how-to/consumer-groups.md describes its use.
+ * library. docs/components/kafka.md describes its use.
  */
 import {
   count,

@@ -1,5 +1,5 @@
 /**
- * The brokers of a partitioned, replicated log. docs/how-to/partitioned-logs.md describes its use.
+ * The brokers of a partitioned, replicated log. docs/components/kafka.md describes its use.
  *
  * Followers fetch from leaders over the network. The controller (`log/cluster.ts`) is abstract.
  */

@@ -1,6 +1,6 @@
 /**
  * A stream processor that counts the events of each key in tumbling windows of event time. See
- * docs/how-to/stream-processing.md.
+ * docs/components/kafka.md.
  *
  * Each node is one task. As in Flink, partitions are assigned to tasks statically, without a consumer group.
  */

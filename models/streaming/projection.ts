@@ -1,6 +1,6 @@
 /**
  * An event-sourced read model: the latest value of each key in a log, held in memory. After a restart, it loads its
- * snapshot and replays the later events. See docs/how-to/message-delivery.md.
+ * snapshot and replays the later events. See docs/components/queues.md.
  */
 
 import {

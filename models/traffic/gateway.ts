@@ -2,7 +2,7 @@
  * A rate-limiting gateway, which forwards, delays or rejects each request.
  *
  * A forwarded request keeps its id, session tokens and deadline. Counters are in memory, so a crash resets them.
- * See docs/how-to/overload.md for the parameters.
+ * See docs/components/services.md for the parameters.
  */
 import {
   allowsBursts,

@@ -2,7 +2,7 @@
  * A load balancer. It picks a server for each request, checks the health of the servers, and queues and retries requests.
  *
  * A forwarded request keeps its id, session tokens and deadline, so a store behind the balancer keeps its guarantees.
- * The balancer's nodes share no state, like nginx workers without a `zone`. See docs/how-to/load-balancers.md.
+ * The balancer's nodes share no state, like nginx workers without a `zone`. See docs/components/traffic.md.
  */
 import {
   type Demand,

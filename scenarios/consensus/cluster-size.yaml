@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # A single node spends 2 ms of processor time on a lone write. That time is divided as it was measured for etcd; see
-# docs/how-to/choose-replication.md.
+# docs/components/replication.md.
 #
 #     foretell sweep scenarios/consensus/cluster-size.yaml
 #

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # The settings are safe, and the timeouts are short so that a run has many elections. To hunt for a historic defect,
-# set the parameter flaw to kip-101, kip-279 or kip-966; see docs/how-to/partitioned-logs.md.
+# set the parameter flaw to kip-101, kip-279 or kip-966; see docs/components/kafka.md.
 name: A partitioned log, hunted
 question: Does the log keep every acknowledged record under all faults?
 duration: 3s

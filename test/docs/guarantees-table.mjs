@@ -1,5 +1,5 @@
 /**
- * Prints the table of docs/how-to/choose-replication.md, from the built package:
+ * Prints the table of docs/components/replication.md, from the built package:
  *
  *     node test/docs/guarantees-table.mjs                                   the whole table
  *     node test/docs/guarantees-table.mjs 'leader async' 'R+W>N LWW'        only the rows of these modes

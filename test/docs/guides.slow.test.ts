@@ -17,14 +17,6 @@ import { files, load, type Settings, urlOf } from '../support/small-scenario.js'
 const ROOT = new URL('../..', import.meta.url).pathname;
 const foretell = foretellIn(ROOT);
 
-test('the guide to eviction policies: a custom model uses a cache, and a script replays a loop', () => {
-  const project = projectOutside({ without: ['fast-check', 'vitest'] });
-  const [model, loop] = runAll('docs/how-to/eviction-policies.md', project);
-  project.remove();
-  expect(model!.output).toMatch(/^PASS/);
-  expect(loop!.output).toBe(loop!.printed);
-});
-
 describe('the model tutorial', () => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
   afterAll(project.remove);
@@ -65,22 +57,6 @@ describe('the model tutorial', () => {
   });
 });
 
-test.each([
-  ['transactions', /lost-update in/],
-  ['transaction-workloads', /\(write\s+skew\)|G2-item/],
-  ['sagas', /ledger\s+charged/],
-])('the guide %s prints what it shows, and ends with a violation', (guide, violation) => {
-  const project =
-    guide === 'transaction-workloads'
-      ? projectOutside({ without: ['fast-check', 'vitest'] })
-      : projectWithoutCode();
-  const ran = runAll(`docs/how-to/${guide}.md`, project);
-  project.remove();
-  for (const { printed, output } of ran)
-    expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
-  expect(ran.at(-1)!.output).toMatch(violation);
-});
-
 test('the guide to the exhaustive search passes within two operations, and fails with three', () => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
   const ran = runAll('docs/how-to/exhaustive-search.md', project);
@@ -112,20 +88,6 @@ describe('the page on property tests', () => {
   });
 });
 
-describe('the page on delivery', () => {
-  const project = projectOutside({ without: ['fast-check', 'vitest'] });
-  afterAll(project.remove);
-  const ran = runAll('docs/how-to/message-delivery.md', project);
-
-  test.each(ran)('$command prints what the page shows', ({ printed, output }) => {
-    expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
-  });
-
-  test('the custom broker loses messages when it crashes', () => {
-    expect(ran.at(-1)!.output.replace(/\s+/g, ' ')).toMatch(/messages lost.*Cause: .*crash orders/);
-  });
-});
-
 describe('the page on histories', () => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
   afterAll(project.remove);
@@ -150,15 +112,12 @@ test('the guide to daily traffic prints what it shows', () => {
   expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
 });
 
-test.each(['zones-and-regions', 'rollouts', 'alerts', 'estimate', 'rare-events'])(
-  'the guide to %s prints what it shows',
-  (guide) => {
-    const project = projectWithoutCode();
-    const [{ printed, output }] = runAll(`docs/how-to/${guide}.md`, project, { hasReports: true }) as [Ran];
-    project.remove();
-    expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
-  },
-);
+test.each(['estimate', 'rare-events'])('the guide to %s prints what it shows', (guide) => {
+  const project = projectWithoutCode();
+  const [{ printed, output }] = runAll(`docs/how-to/${guide}.md`, project, { hasReports: true }) as [Ran];
+  project.remove();
+  expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
+});
 
 test('the guide to cost prints what it shows', () => {
   const project = projectWithoutCode();
@@ -176,14 +135,6 @@ test('the guide to pods prints what it shows', () => {
   expect(ran.map(({ code }) => code)).toEqual([1, 0]);
   for (const { printed, output } of ran)
     expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
-});
-
-test('the guide to miss-ratio curves prints what it shows', () => {
-  const project = projectWithoutCode();
-  const ran = runAll('docs/how-to/size-a-cache.md', project);
-  project.remove();
-  expect(ran.map(({ code }) => code)).toEqual([0, 0, 0]);
-  expect(ran.filter(({ printed, output }) => !matchesPrinted(printed, output))).toEqual([]);
 });
 
 /** Command lines in comments of scenarios and in the gallery, each with the document that contains it. */

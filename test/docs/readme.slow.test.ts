@@ -82,7 +82,7 @@ describe('the README', () => {
   });
 
   test('the table of replication guarantees matches the simulation', () => {
-    const page = readFileSync(join(ROOT, 'docs/how-to/choose-replication.md'), 'utf8').split('\n');
+    const page = readFileSync(join(ROOT, 'docs/components/replication.md'), 'utf8').split('\n');
     const modes = ['leader async', 'semi-sync without fencing', 'R+W>N LWW'].slice(0, effort(1, 3));
     const ran = spawnSync('node', ['test/docs/guarantees-table.mjs', ...modes], {
       cwd: ROOT,

@@ -4,36 +4,30 @@ import { parse } from 'yaml';
 
 const ROOT = new URL('../../scenarios/', import.meta.url);
 
-/** The title of each folder, and its guides in docs/how-to. */
+/** The title of each folder, and its guides. A guide without a folder is in docs/how-to. */
 const TOPICS = {
   capacity: ['Capacity planning', 'estimate', 'daily-traffic'],
-  services: ['Services, timeouts and retries', 'client-libraries'],
-  traffic: ['Load balancers', 'load-balancers'],
-  overload: ['Overload and rate limits', 'overload'],
-  tenants: ['Tenants', 'isolate-tenants'],
-  scaling: ['Autoscaling and cost', 'autoscaling', 'serverless', 'cost'],
-  releases: ['Releases and alerts', 'rollouts', 'alerts'],
-  regions: ['Zones and regions', 'zones-and-regions', 'global-routing', 'disaster-recovery'],
-  caching: ['Caches', 'caches', 'size-a-cache', 'erasure'],
-  cdn: ['HTTP proxies and CDNs', 'http-proxies'],
-  databases: ['Databases', 'databases'],
-  storage: ['Storage engines', 'storage-engines'],
-  messaging: ['Message queues', 'queues', 'message-delivery'],
-  streaming: [
-    'Logs and stream processing',
-    'partitioned-logs',
-    'consumer-groups',
-    'exactly-once',
-    'stream-processing',
-  ],
-  transactions: ['Transactions and sagas', 'transactions', 'sagas'],
-  anomalies: ['Isolation anomalies', 'transaction-workloads'],
-  replication: ['Replication', 'choose-replication'],
+  services: ['Services, timeouts and retries', 'components/services'],
+  traffic: ['Load balancers', 'components/traffic'],
+  overload: ['Overload and rate limits', 'components/services'],
+  tenants: ['Tenants', 'components/services'],
+  scaling: ['Autoscaling and cost', 'components/pods', 'cost'],
+  releases: ['Releases and alerts', 'components/releases'],
+  regions: ['Zones and regions', 'components/regions', 'disaster-recovery'],
+  caching: ['Caches', 'components/caches', 'components/databases'],
+  cdn: ['HTTP proxies and CDNs', 'components/caches'],
+  databases: ['Databases', 'components/databases'],
+  storage: ['Storage engines', 'components/databases'],
+  messaging: ['Message queues', 'components/queues'],
+  streaming: ['Logs and stream processing', 'components/kafka'],
+  transactions: ['Transactions and sagas', 'components/transactions'],
+  anomalies: ['Isolation anomalies', 'components/transactions'],
+  replication: ['Replication', 'components/replication'],
   partitioning: ['Partitioning and hot keys'],
   consensus: ['Consensus'],
-  coordination: ['Locks and failure detectors', 'locks-and-leases', 'detect-failures'],
+  coordination: ['Locks and failure detectors', 'components/replication'],
   clocks: ['Clocks'],
-  queueing: ['Queueing', 'batch-requests'],
+  queueing: ['Queueing', 'components/services'],
   programs: ['Real code', 'run-real-code'],
   sql: ['Real code with real PostgreSQL', 'run-real-code'],
   examples: ['The example models'],
@@ -78,7 +72,7 @@ const table = (head, rows) =>
   [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 
 function guide(name) {
-  const path = `../docs/how-to/${name}.md`;
+  const path = `../docs/${name.includes('/') ? name : `how-to/${name}`}.md`;
   return `[${/^# (.*)/.exec(readFileSync(new URL(path, ROOT), 'utf8'))[1]}](${path})`;
 }
 

@@ -149,7 +149,7 @@ issuer:
     names: ['erasure', 'gdpr', 'delete', 'tombstone'],
     model: 'caching/cache',
     about:
-      'Deletes that must reach a database and a cache. Let clients send `read`, `write` and `delete`, and expect `erasure(users) < 5s`. See docs/how-to/erasure.md and scenarios/caching/erasure.yaml.',
+      'Deletes that must reach a database and a cache. Let clients send `read`, `write` and `delete`, and expect `erasure(users) < 5s`. See docs/components/databases.md and scenarios/caching/erasure.yaml.',
     approximation: 'Logs, queues and backups are not searched for the deleted value.',
     snippet: `api:
   model: service

@@ -7,7 +7,7 @@ export const products: readonly Product[] = [
     model: 'consensus/raft',
     like: 'etcd',
     about:
-      'A key-value store replicated by Raft, with the measured behaviour of etcd 3.5 and the documented defaults of later versions. For graceful stops, learners and the replacement of a member, see docs/how-to/raft-and-etcd.md.',
+      'A key-value store replicated by Raft, with the measured behaviour of etcd 3.5 and the documented defaults of later versions. For graceful stops, learners and the replacement of a member, see docs/components/replication.md.',
     approximation:
       'The model has no watches or multi-key transactions. For locks and leases, use coordination/locks.',
     snippet: `db:

@@ -62,7 +62,7 @@ const FACTS = {
 
 const engine = structured(
   'The storage engine of each node and its disk, such as `{ kind: b-tree, stored: 100GB, cache: 8GB, disk: { iops: 3000 } }`. ' +
-    'See docs/how-to/storage-engines.md. Without it, the amount of data and the write rate do not affect the disk',
+    'See docs/components/databases.md. Without it, the amount of data and the write rate do not affect the disk',
   readEngine,
   'mapping',
 );

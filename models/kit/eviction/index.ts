@@ -1,4 +1,4 @@
-/** Eviction policies over numeric keys, with expiry and admission. See docs/how-to/eviction-policies.md. */
+/** Eviction policies over numeric keys, with expiry and admission. See docs/components/caches.md. */
 
 export type { KeyCache } from './cache.js';
 export { REDIS_EMPTY_BYTES } from './policies/redis/memory.js';

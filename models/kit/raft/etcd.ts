@@ -1,5 +1,5 @@
 /**
- * How a member of etcd serves clients, as measured on versions 3.4.23 and 3.5.16. See docs/how-to/raft-and-etcd.md.
+ * How a member of etcd serves clients, as measured on versions 3.4.23 and 3.5.16. See docs/components/replication.md.
  *
  * A member passes a write to one leader, and responds when it applies the entry. If that leader is dead or is handing over,
  * nobody tells the member, and the write times out. For reads, it requests a read index from the leader (dissertation §6.4).

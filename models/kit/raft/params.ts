@@ -45,7 +45,7 @@ const definitions = {
   like: shared.like(
     ['none', 'etcd@3.7', 'etcd@3.6', 'etcd@3.5', 'etcd@3.4'],
     'none',
-    'An etcd member sends and applies nothing while it syncs its disk. Followers serve reads, and forward writes instead of redirecting them. etcd 3.6 and 3.7 were not measured: they are 3.5 with the documented differences. See docs/how-to/raft-and-etcd.md',
+    'An etcd member sends and applies nothing while it syncs its disk. Followers serve reads, and forward writes instead of redirecting them. etcd 3.6 and 3.7 were not measured: they are 3.5 with the documented differences. See docs/components/replication.md',
   ),
   electionTimeout: shared.electionTimeout(
     'uniform(150ms, 300ms)',

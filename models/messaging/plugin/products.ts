@@ -81,7 +81,7 @@ ${WORKER}`,
     names: ['debezium', 'cdc'],
     model: 'database',
     about:
-      'Change data capture: each committed write is published to a log at least once. See docs/how-to/message-delivery.md.',
+      'Change data capture: each committed write is published to a log at least once. See docs/components/queues.md.',
     approximation:
       'Debezium was not measured. The relay runs on the primary, and not in a separate process. The initial snapshot and the disk space that a replication slot retains are left out.',
     snippet: `db:

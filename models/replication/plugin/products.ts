@@ -21,7 +21,7 @@ export const products: readonly Product[] = [
     like: 'cassandra',
     about: 'A leaderless store with QUORUM reads and writes, and last-write-wins conflict resolution.',
     approximation:
-      'The defaults come from the documentation of Cassandra, and were not compared with a real cluster. The model has no gossip, snitch, lightweight transactions or membership changes. Give its callers balance: round-robin. See docs/how-to/choose-replication.md.',
+      'The defaults come from the documentation of Cassandra, and were not compared with a real cluster. The model has no gossip, snitch, lightweight transactions or membership changes. Give its callers balance: round-robin. See docs/components/replication.md.',
     snippet: `db:
   model: replication/leaderless
   count: 5

@@ -28,7 +28,7 @@ export const products: readonly Product[] = [
     names: ['websocket', 'socket.io', 'sse'],
     model: 'service',
     about:
-      'Gateways that hold the connections of users. Give the client group `sessions: 20k`, and send messages to them with the step `push users via redis`. See docs/how-to/connections.md and scenarios/designs/chat.yaml.',
+      'Gateways that hold the connections of users. Give the client group `sessions: 20k`, and send messages to them with the step `push users via redis`. See docs/components/traffic.md and scenarios/designs/chat.yaml.',
     approximation:
       'The default costs are those of ws and socket.io on Node.js. For other servers or protocols, set the arguments of the client group’s `connection`.',
     snippet: `gateways:

@@ -80,7 +80,7 @@ function evaluate(expectation: Erasure, { record }: Evidence): Evaluation {
   const unreadable = copies.filter(({ isReadable }) => !isReadable);
   if (unreadable.length > 0) {
     const names = unreadable.map(({ group, model }) => `${group} (${model})`).join(', ');
-    const reason = `a copy may remain in ${names}, whose contents cannot be read by key. docs/how-to/erasure.md lists the models and settings that can be checked`;
+    const reason = `a copy may remain in ${names}, whose contents cannot be read by key. docs/components/databases.md lists the models and settings that can be checked`;
     return evaluation('inconclusive', 'not checked in every copy', checked, { reason });
   }
   const undecided = greatest(open, ({ at }) => at);

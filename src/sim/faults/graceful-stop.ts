@@ -68,7 +68,7 @@ export function lacksShutdown(nodes: Selector, groups: Groups) {
       key: 'graceful',
       expected: `false, because ${model.name} has no graceful stop`,
       received: 'true',
-      hint: 'a service drains its requests in a rollout; see docs/how-to/rollouts.md',
+      hint: 'a service drains its requests in a rollout; see docs/components/releases.md',
     }
   );
 }

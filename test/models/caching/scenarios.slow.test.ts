@@ -53,11 +53,29 @@ test.each([
   expect(hunted(file, without, 300, { until }).failures).toHaveProperty([until]);
 });
 
-const guide = readFileSync(new URL('../../../docs/how-to/caches.md', import.meta.url), 'utf8');
+const guide = readFileSync(new URL('../../../docs/components/caches.md', import.meta.url), 'utf8');
 
-test.each(
-  [...guide.matchAll(/^```yaml\n(name: (.*)[\s\S]*?)^```$/gm)].map(([, text, name]) => [name!, text!]),
-)('the guide example %s passes its expectations and violates its observed checks', (file, text) => {
+/** The weights send almost every call to the follower, which serves reads and redirects writes. */
+const LAGGING_FILL = `
+name: A fill from a replica that lags
+duration: 8s
+nodes:
+  cache: { model: caching/cache, params: { upstream: db, leases: true }, calls: { db: { balance: 'weighted(1, 1000)' } } }
+  db: { model: replication/leader-follower, count: 2, params: { replication: async, reads: any } }
+network: { latency: 1ms, links: [ { from: db, to: db, latency: 50ms } ] }
+clients:
+  writer: { target: cache, arrivals: 'trace([2s, 3s])', operations: { write: 100% }, keys: uniform(1) }
+  readers: { target: cache, arrivals: 'trace([2.5s, 3.02s, 7s])', operations: { read: 100% }, keys: uniform(1) }
+expect:
+  - staleness(readers) <= 1 version
+observe:
+  - staleness(readers) < 1s # violated: the read at 3.02 s caches the value 1 permanently
+`;
+
+test.each([
+  ...[...guide.matchAll(/^```yaml\n(name: (.*)[\s\S]*?)^```$/gm)].map(([, text, name]) => [name!, text!]),
+  ['A fill from a replica that lags', LAGGING_FILL],
+])('the example %s passes its expectations and violates its observed checks', (file, text) => {
   const parsed = parseScenario(text, { file, models, charts: [] });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   const { summary } = runOne(parsed.scenario, models, '1');

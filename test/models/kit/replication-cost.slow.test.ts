@@ -3,8 +3,8 @@
  *
  * The programs were measured in January 2027 on loopback, with closed loops and values of 100 bytes. Ratios of processor
  * time have a tolerance of 30 %, and writes per sync one of a factor of 2. The times below are the shares in
- * docs/how-to/choose-replication.md, which were derived from these rows. The test shows that one set fits all rows of
- * a program. The exception is the size of etcd's batches with 128 puts in flight, which that page lists as not modelled.
+ * docs/components/replication.md, which were derived from these rows. The test shows that one set fits all rows of
+ * a program. The exception is the size of etcd's batches with 128 puts in flight, which the model does not limit.
  */
 import { describe, expect, test } from 'vitest';
 import { nodesIn } from '../../../src/analysis/metrics/of-record.js';

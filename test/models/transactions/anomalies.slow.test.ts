@@ -5,7 +5,7 @@ import { effort } from '../../support/effort.js';
 import { evaluated } from '../../support/evaluated.js';
 import { textOf } from '../../support/small-scenario.js';
 
-const guide = readFileSync(new URL('../../../docs/how-to/transactions.md', import.meta.url), 'utf8');
+const guide = readFileSync(new URL('../../../docs/components/transactions.md', import.meta.url), 'utf8');
 const files = [...guide.matchAll(/\]\(\.\.\/\.\.\/scenarios\/(anomalies\/\S+)\)/g)].map(([, file]) => file!);
 const rows = [...guide.matchAll(/^\| `(\S+)` ((?:\| [✓–] )+)\|$/gm)].map(
   ([, level, cells]) => [level!, cells!.match(/[✓–]/g)!] as const,

@@ -1,7 +1,7 @@
 about: "The load balancer: each algorithm and health check rule has a test that fails if it is broken."
 mutants:
   - name: round robin ignores weights
-    source: docs/how-to/load-balancers.md
+    source: docs/components/traffic.md
     file: models/traffic/load-balancer/pick/round-robin.ts
     test: test/models/traffic/load-balancer.slow.test.ts
     find: "credit >= cost"
@@ -29,7 +29,7 @@ mutants:
     replace: "("
     foundBy: ["static-round-robin with"]
   - name: the algorithm `first` picks the last server
-    source: docs/how-to/load-balancers.md
+    source: docs/components/traffic.md
     file: models/traffic/load-balancer/pick.ts
     test: test/models/traffic/load-balancer.slow.test.ts
     find: "servers.find("
@@ -57,7 +57,7 @@ mutants:
     replace: "Math.max(0, "
     foundBy: ["peak EWMA avoids a server after one slow response, and returns when that has decayed"]
   - name: random ignores weights
-    source: docs/how-to/load-balancers.md
+    source: docs/components/traffic.md
     file: src/model/balancing/random.ts
     test: test/models/traffic/load-balancer.slow.test.ts
     find: "total += weight"
@@ -113,7 +113,7 @@ mutants:
     replace: "/ 0"
     foundBy: ["a priority level spills"]
   - name: a successful health check does not reset the failure count
-    source: docs/how-to/load-balancers.md
+    source: docs/components/traffic.md
     file: models/traffic/load-balancer/checks.ts
     test: test/models/traffic/load-balancer.slow.test.ts
     find: "? 0 : server.streak + 1"

@@ -15,7 +15,7 @@ mutants:
     replace: "HITS_FOR_MAIN = 1"
     foundBy: ["s3-fifo agrees"]
   - name: jitter lengthens the time to live
-    source: docs/how-to/eviction-policies.md
+    source: docs/components/caches.md
     file: models/kit/eviction/cache.ts
     test: test/models/kit/eviction/cache.slow.test.ts
     find: "1 - jitter"

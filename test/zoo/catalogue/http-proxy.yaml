@@ -8,7 +8,7 @@ mutants:
     replace: "0"
     foundBy: ["staleness(app) <= 1s"]
   - name: a proxy stores a response that was fetched before a purge
-    source: docs/how-to/http-proxies.md
+    source: docs/components/caches.md
     file: models/caching/http-proxy/fetch.ts
     test: test/models/caching/http/proxy.slow.test.ts
     find: "isCurrent && substitute"

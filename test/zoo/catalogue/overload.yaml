@@ -29,14 +29,14 @@ mutants:
     replace: "cost > 0"
     foundBy: ["nginx with burst"]
   - name: a fixed window ends an instant late
-    source: docs/how-to/overload.md
+    source: docs/components/services.md
     file: models/kit/limiters/windows.ts
     test: test/models/kit/limiters.test.ts
     find: "(Math.floor(now / period) + 1)"
     replace: "Math.ceil(now / period)"
     foundBy: ["a fixed window"]
   - name: a sliding log keeps a request too long
-    source: docs/how-to/overload.md
+    source: docs/components/services.md
     file: models/kit/limiters/windows.ts
     test: test/models/kit/limiters.test.ts
     find: "! <= now"
@@ -57,14 +57,14 @@ mutants:
     replace: "false ? now"
     foundBy: ["the rate of HAProxy"]
   - name: dividing a limit among nodes discards the remainder
-    source: docs/how-to/overload.md
+    source: docs/components/services.md
     file: models/traffic/gateway/rule.ts
     test: test/models/traffic/gateway.test.ts
     find: "all + place"
     replace: "all"
     foundBy: ["the shares"]
   - name: a gateway fails open instead of closed
-    source: docs/how-to/overload.md
+    source: docs/components/services.md
     file: models/traffic/gateway.ts
     test: test/models/traffic/gateway.test.ts
     find: "onStoreFailure === 'open'"
@@ -92,7 +92,7 @@ mutants:
     replace: "0"
     foundBy: ["adaptive LIFO"]
   - name: a job displaces another job of the same priority
-    source: docs/how-to/overload.md
+    source: docs/components/services.md
     file: src/sim/world/resource/overload.ts
     test: test/sim/world/resource/overload.test.ts
     find: "last.priority <= ("

@@ -36,7 +36,7 @@ const ROWS_MAX = 1e12;
 
 export const migration = structured(
   'A change of one table, which the fault `migrate` starts, such as `{ table: [read, write], alter: { time: 5ms, lockTimeout: 1s }, ' +
-    'backfill: { rows: 1M, batch: 1000, perRow: 20us, pause: 50ms } }`. See docs/how-to/migrations.md',
+    'backfill: { rows: 1M, batch: 1000, perRow: 20us, pause: 50ms } }`. See docs/components/databases.md',
   readMigration,
   'mapping',
 );

@@ -1,6 +1,6 @@
 /**
  * Runs the delivery checkers on a history of `enqueue`, `dequeue` and `drain` operations. A value identifies a message.
- * Optional fields and operations are described in `docs/how-to/message-delivery.md`.
+ * Optional fields and operations are described in `docs/components/queues.md`.
  */
 import { formatCount } from '../../format.js';
 import type { DeliveryName } from '../../history/counting-names.js';

@@ -72,6 +72,7 @@ export default {
       { text: 'Cheat sheet', link: '/docs/cheat-sheet' },
       { ...section('Tutorials', 'tutorials'), collapsed: false },
       section('How-to guides', 'how-to'),
+      section('Components', 'components'),
       section('Models', 'reference/models'),
       section('Reference', 'reference'),
       section('Explanation', 'explanation'),

@@ -1,5 +1,4 @@
 /** Tests the generic HTTP proxy (no `like` preset): RFC rules, use in front of other models, and configuration errors. */
-import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -143,8 +142,23 @@ test.each([
   expect(pointOf(`cdn/${file}.yaml`, variant, { runs: 1, expect: [expectation] }).verdict).toBe('pass');
 });
 
-test('the examples in the guide pass', () => {
-  const guide = readFileSync(new URL('../../../../docs/how-to/http-proxies.md', import.meta.url), 'utf8');
-  const examples = [...guide.matchAll(/```yaml\n([^`]+)```/g)];
-  expect(examples.map(([, text]) => resultOf(parsed(text!), 1).reasons)).toEqual([[], [], []]);
+test('Varnish fetches an uncacheable page for 50 clients in three rounds', () => {
+  const text = `
+duration: 10s
+nodes:
+  proxy: { model: caching/http-proxy, params: { like: varnish, upstream: origin } }
+  origin: { model: caching/http-origin, params: { service: 1s, headers: [ max-age=60, set-cookie ] } }
+clients:
+  crowd:
+    target: proxy
+    arrivals: constant(1/s, batch=50)
+    maxOperations: 50
+    operations: { read: 100% }
+    keys: uniform(1)
+    timeout: 1min
+expect:
+  - max(crowd) > 3s
+  - max(crowd) < 3.1s
+`;
+  expect(resultOf(parsed(text), 1).reasons).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** Tests that the examples in the guide run, and that the scenarios behave as their comments describe. */
+/** Tests that the first example of the guide runs, that deliveries are printed, and that the scenarios behave as their comments describe. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,9 +9,40 @@ import { pointOf } from '../../../support/small-scenario.js';
 const folder = mkdtempSync(join(tmpdir(), 'foretell-queue-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
+const DYING_CONSUMER = `
+name: A consumer dies with ten messages
+duration: 3s
+nodes:
+  jobs:
+    model: messaging/queue
+    params: { like: rabbitmq@3.10, consumers: [x, y], prefetchByGroup: [10, 0] }
+  x: { model: service, params: { operations: [wait 10h] } }
+  y: { model: service }
+clients:
+  app: { target: jobs, arrivals: constant(1000/s), maxOperations: 100, operations: { publish: 100% } }
+faults:
+  - { at: 0s, for: 1s, crash: y }
+  - { at: 2s, crash: x }
+report: [deliveries]
+`;
+
+const SILENT_CONSUMER = `
+name: A consumer that never acknowledges
+duration: 10s
+nodes:
+  stream:
+    model: messaging/queue
+    params: { like: nats-jetstream@2.9, consumers: x, maxDeliveries: 4, visibilityTimeouts: [1s, 2s] }
+  x: { model: service, params: { operations: [wait 10h] } }
+clients:
+  app: { target: stream, arrivals: 'trace([1s])', operations: { publish: 100% } }
+report: [deliveries] # at 1, 2, 4 and 6 s
+`;
+
 test('the examples are valid, and print and write their deliveries', () => {
-  const guide = readFileSync(new URL('../../../../docs/how-to/queues.md', import.meta.url), 'utf8');
-  const ran = [...guide.matchAll(/```yaml\n([^`]*)/g)].map(([, text], i) => {
+  const guide = readFileSync(new URL('../../../../docs/components/queues.md', import.meta.url), 'utf8');
+  const [, first] = /```yaml\n([^`]*)/.exec(guide)!;
+  const ran = [first, DYING_CONSUMER, SILENT_CONSUMER].map((text, i) => {
     writeFileSync(join(folder, `example-${i}.yaml`), text!);
     return verboseForetellIn(folder)('run', `example-${i}.yaml`, '--jobs', '1', '--no-report');
   });
