@@ -128,11 +128,11 @@ export const CELL = {
   /** It gives the system at most this long to react to a fault, and repeats its run on a cell at most this often. */
   reaction: 60 * SECOND,
   matchedRunsMax: 500,
-  /** A cell may differ from the whole system by this share, and by this many standard errors. */
-  tolerance: 0.07,
+  /** A cell may differ from the whole system by this share of a latency or of the failures, and by this many standard errors. */
+  tolerance: { latency: 0.07, failures: 0.15 },
   errors: 2.5,
-  /** From this utilisation on, a cell that is too pessimistic can move the answer of a search by little. */
-  nearlyFull: 0.9,
+  /** A pessimistic cell may move the answer of a search by this factor. */
+  answerTolerance: 1.08,
   /** The real time of an operation, from which a wait of at least `announced` is predicted. */
   operationTime: { general: 80_000, compiled: 15_000 },
   announced: 60 * SECOND,

@@ -6,12 +6,13 @@ import type { Override } from '../../../scenario/settings.js';
 import { cellResultOf } from '../../explain/aggregate.js';
 import { scaleOf } from '../../run/cell.js';
 import { withPlan } from '../../run/run-plan.js';
-import { checkCell } from '../../verdict/cell/check.js';
-import { strainIn } from '../../verdict/cell/strain.js';
+import { type Check, checkCell, missesAtFullSize } from '../../verdict/cell/check.js';
+import { type Objection, strainIn } from '../../verdict/cell/strain.js';
 import { CELL } from '../../verdict/constants.js';
+import type { Procedure } from '../../verdict/trials.js';
 import { runProcedure } from '../../verdict/variants.js';
 import type { SizingOptions } from './find.js';
-import type { SizingOutcome } from './outcome.js';
+import type { SizingOutcome, TestedValue } from './outcome.js';
 
 type Found = Pick<SizingOutcome, 'chosen' | 'tried' | 'goal' | 'answer'>;
 
@@ -20,23 +21,45 @@ type Confirmation = Pick<SizingResult, 'answer'> | { readonly again: Override; r
 
 /** Checks the answer or, without one, the most favourable value. Returns `undefined` if the command is interrupted. */
 export async function confirmedAtFullSize(
-  { chosen, tried, goal, answer }: Found,
-  { variantAt, runner }: SizingOptions,
+  found: Found,
+  options: SizingOptions,
 ): Promise<Confirmation | undefined> {
+  const { chosen, tried, goal, answer } = found;
   const tested = chosen ?? greatest(tried, ({ number }) => (goal === 'smallest' ? number : -number));
-  const { trial, load } = tested?.evaluation ?? {};
-  const scale = trial && scaleOf(trial.scenario);
+  const scale = tested && scaleOf(tested.evaluation.trial.scenario);
   if (scale === undefined) return { answer };
-  const variant = variantAt(tested!.number);
-  const planned = withPlan(variant.scenario, { cell: trial!.scenario.plan!.cell });
-  const isOneSided = chosen !== undefined && (load ?? 0) >= CELL.nearlyFull;
-  const check = await runProcedure(checkCell(planned, variant.models, isOneSided), variant, runner);
+  const check = await runProcedure(
+    checkValue(tested!, found, options),
+    options.variantAt(tested!.number),
+    options.runner,
+  );
   if (check === undefined) return undefined;
-  const objection = 'why' in check ? check : strainIn(trial!, check.excesses);
-  if (objection) {
+  if ('why' in check) {
     const value = String(Math.max(1, Math.floor(scale.factor / CELL.step)));
-    return { again: { path: 'scaleDown', value }, why: objection.why };
+    return { again: { path: 'scaleDown', value }, why: check.why };
   }
-  const cell = cellResultOf(scale.factor, 'error' in check ? check.error : undefined);
+  const cell = cellResultOf(scale.factor, check.error);
   return { answer: answer?.period ? { ...answer, period: { ...answer.period, cell } } : answer };
+}
+
+/** Near saturation, a cell has longer queues than the whole system. That does no harm if a slightly cheaper value fails in both. */
+function* checkValue(
+  { number, evaluation: { trial } }: TestedValue,
+  { chosen, goal }: Found,
+  { variantAt, range }: SizingOptions,
+): Procedure<Check | Objection> {
+  const { models } = variantAt(number);
+  const plannedAt = (value: number) =>
+    withPlan(variantAt(value).scenario, { cell: trial.scenario.plan!.cell });
+  const check = yield* checkCell(plannedAt(number), models, chosen !== undefined);
+  if ('why' in check) return check;
+  const strain = strainIn(trial, check.excesses);
+  if (strain || !check.isPessimistic) return strain ?? check;
+  const moved = goal === 'smallest' ? number / CELL.answerTolerance : number * CELL.answerTolerance;
+  const cheaper = range.whole
+    ? Math[goal === 'smallest' ? 'floor' : 'ceil'](moved)
+    : Number(moved.toPrecision(3));
+  const isClose =
+    cheaper < range.from || cheaper > range.to || (yield* missesAtFullSize(plannedAt(cheaper), models));
+  return isClose ? check : { why: 'the whole system needs less than a cell' };
 }

@@ -234,7 +234,7 @@ export function step(
     ...(bills.some((bill) => bill > 0) && { cost: estimateCost(bills).value }),
     runs,
     ...(duration === requestedDuration ? {} : { duration_s: duration / NS_PER_S }),
-    ...(evaluation.trial.scenario.plan?.isChosen && {
+    ...((evaluation.trial.scenario.plan?.isChosen || evaluation.metrics.scale) && {
       period: periodOf({ ...evaluation.trial.scenario, duration }),
     }),
     ...(Object.keys(followUp).length > 0 && { followUp }),

@@ -21,7 +21,7 @@ import { withSteadyLoad } from '../../run/steady-load.js';
 import { CELL, GROWTH, LEAD } from '../constants.js';
 import { operationsOf } from '../evaluator.js';
 import { leastWarmUp, memoryOf } from '../times/brief.js';
-import { isComplete, type Procedure, type Trial, trialOf } from '../trials.js';
+import { isComplete, isMissed, type Procedure, type Trial, trialOf } from '../trials.js';
 import { type Difference, differencesIn, shiftsIn } from './differences.js';
 import { type Excesses, excessesOf } from './excess.js';
 import { peakRateOf } from './first-cell.js';
@@ -30,6 +30,8 @@ import { type Objection, strainIn } from './strain.js';
 export interface Check {
   readonly error: CellError;
   readonly excesses: Excesses;
+  /** Whether the cell is much worse than the whole system. Only a one-sided check accepts that. */
+  readonly isPessimistic: boolean;
 }
 
 /** The faults that are in place together, as if they lasted for the whole run, and the time that the system gets to react. */
@@ -38,9 +40,11 @@ interface State {
   readonly from: Instant;
 }
 
-interface WholeRun {
-  readonly whole: Trial;
-  /** Whether its queues had the time to fill. */
+/** The times of a run of the whole system. */
+interface WholeTimes {
+  readonly warmUp: Duration;
+  readonly measured: Duration;
+  /** Whether its queues have the time to fill. */
   readonly isSteady: boolean;
 }
 
@@ -57,7 +61,8 @@ export function* checkCell(
     const cell = yield* cellTrialOf(planned, state, models);
     const strain = strainIn(cell);
     if (strain) return strain;
-    const { whole, isSteady } = yield* wholeRunOf(planned, state, cell, models);
+    const times = wholeTimesOf(planned, cell);
+    const whole = yield* wholeTrialOf(planned, state, times, models);
     const during = state.faults
       .map(({ action }, i) => ` ${i === 0 ? 'with' : 'and'} ${actionText(action)}`)
       .join('');
@@ -68,7 +73,8 @@ export function* checkCell(
     if (hot) return hot;
     const largeIn = (trial: Trial) =>
       differencesIn(trial, whole).find(({ isLarge, amount }) => isLarge && (amount > 0 || !isOneSided));
-    const compared = !isSteady || largeIn(cell) ? ((yield* matchedTo(whole, planned, models)) ?? cell) : cell;
+    const compared =
+      !times.isSteady || largeIn(cell) ? ((yield* matchedTo(whole, planned, models)) ?? cell) : cell;
     const large = largeIn(compared);
     if (large) return { why: `a cell misses the ${large.name}${during}` };
     differences.push(...differencesIn(compared, whole));
@@ -76,7 +82,20 @@ export function* checkCell(
   }
   const largest = (kind: Difference['kind']) =>
     Math.max(0, ...differences.flatMap((each) => (each.kind === kind ? Math.abs(each.amount) : [])));
-  return { error: { latency: largest('latency'), failures: largest('failures'), shifts }, excesses };
+  return {
+    error: { latency: largest('latency'), failures: largest('failures'), shifts },
+    excesses,
+    isPessimistic: differences.some(({ isLarge }) => isLarge),
+  };
+}
+
+/** Whether the whole system misses a bound at its peak load, or is too close to saturation for a short run to tell. */
+export function* missesAtFullSize(planned: PlannedScenario, models: Models): Procedure<boolean> {
+  for (const state of statesOf(planned).toReversed()) {
+    const times = wholeTimesOf(planned, yield* cellTrialOf(planned, state, models));
+    if (!times.isSteady || isMissed(yield* wholeTrialOf(planned, state, times, models))) return true;
+  }
+  return false;
 }
 
 function statesOf({ faults }: Scenario): readonly State[] {
@@ -106,13 +125,8 @@ function cellTrialOf(planned: PlannedScenario, state: State, models: Models): Pr
   return trialOf(burstOf(planned, state, lead, length), models, [planned.seed]);
 }
 
-/** Runs the whole system for as short a time as the queues of the cell allow. */
-function* wholeRunOf(
-  planned: PlannedScenario,
-  state: State,
-  cell: Trial,
-  models: Models,
-): Procedure<WholeRun> {
+/** The shortest times that the queues of the cell allow. */
+function wholeTimesOf(planned: PlannedScenario, cell: Trial): WholeTimes {
   const [least, most] = [leastWarmUp(planned), timeFor(CELL.checkWarmUpMax, planned)];
   const resources = resourcesIn(cell.evaluator.merged);
   const serviceOf = (resource: ResourceMetrics) => serviceTimeOf(resource, cell);
@@ -127,9 +141,17 @@ function* wholeRunOf(
   );
   const jobs = roundUp(Math.ceil(CELL.checkJobs * Math.max(0, ...uneven.map(serviceOf))));
   const measured = Math.max(timeFor(CELL.checkOperations, planned), Math.min(jobs, most));
+  return { warmUp, measured, isSteady: warmUp >= filled && !isOverloaded };
+}
+
+function wholeTrialOf(
+  planned: PlannedScenario,
+  state: State,
+  { warmUp, measured }: WholeTimes,
+  models: Models,
+): Procedure<Trial> {
   const full = withPlan(planned, { cell: FULL_SIZE, isBrief: true });
-  const whole = yield* trialOf(burstOf(full, state, warmUp, measured), models, [planned.seed]);
-  return { whole, isSteady: warmUp >= filled && !isOverloaded };
+  return trialOf(burstOf(full, state, warmUp, measured), models, [planned.seed]);
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Finds the smallest cell that can stand for a large system, or says why it runs at its full size. */
 
+import { factorOf, thinningOf } from '../../../analysis/record/scale.js';
 import { formatDuration } from '../../../kernel/format.js';
 import { SECOND } from '../../../kernel/time.js';
 import type { Models } from '../../../scenario/source.js';
@@ -54,16 +55,22 @@ function* tried(
   return strainIn(yield* trialOf(chosen, models, [chosen.seed]), check?.excesses) ?? chosen;
 }
 
-/** A group that lacks its true load is first divided exactly. Returns `undefined` if a further cell would save too little. */
+/**
+ * A group that lacks its true load gets it. After a difference without a known cause, the groups that lack it anyway get all their
+ * nodes back. Otherwise the cell grows. Returns `undefined` if no cell can help, or if it would save too little.
+ */
 function largerCell(stated: PlannedScenario, cell: CellPlan, { group }: Objection): CellPlan | undefined {
-  const { kept, busy } = cell;
-  const factorIn = (plan: CellPlan) => scaleOf(withPlan(stated, { cell: plan }))?.factor ?? 1;
-  const isDivisible = divisionsOf(stated, kept).some(({ name }) => name === group);
+  const { factorMax, kept, busy } = cell;
+  const scaleIn = (plan: CellPlan) => scaleOf(withPlan(stated, { cell: plan }));
+  const divided = divisionsOf(stated, kept).map(({ name }) => name);
+  if (group !== undefined && !divided.includes(group)) return undefined;
+  const thinned = divided.filter((name) => thinningOf(scaleIn(cell), name) > CELL.factorMin);
+  if (group === undefined && thinned.length > 0) return { factorMax, kept: [...kept, ...thinned], busy };
   const larger =
-    isDivisible && !busy.includes(group!)
-      ? { factorMax: cell.factorMax, kept, busy: [...busy, group!] }
-      : { factorMax: factorIn(cell) / CELL.step, kept, busy };
-  return (group === undefined || isDivisible) && factorIn(larger) >= CELL.factorMin ? larger : undefined;
+    group === undefined || busy.includes(group)
+      ? { factorMax: factorOf(scaleIn(cell)) / CELL.step, kept, busy }
+      : { factorMax, kept, busy: [...busy, group] };
+  return factorOf(scaleIn(larger)) >= CELL.factorMin ? larger : undefined;
 }
 
 function* announced(stated: PlannedScenario, models: Models, why: string): Procedure<void> {

@@ -38,7 +38,7 @@ function failureDifference(name: string, cell: OperationStats, whole: OperationS
   const amount = shareOf(whole) - shareOf(cell);
   const larger = Math.max(shareOf(whole), shareOf(cell));
   const allowed =
-    CELL.tolerance * larger + CELL.errors * errorOf(larger, requestsOf(cell), requestsOf(whole));
+    CELL.tolerance.failures * larger + CELL.errors * errorOf(larger, requestsOf(cell), requestsOf(whole));
   return {
     name: `share of failures of ${name}`,
     kind: 'failures',
@@ -60,7 +60,8 @@ function latencyDifference(
   );
   const own = finiteQuantileOf(whole.latency, quantile);
   if (!own || !low || !middle) return undefined;
-  const isLarge = own < low / (1 + CELL.tolerance) || own > (high ?? Infinity) * (1 + CELL.tolerance);
+  const isLarge =
+    own < low / (1 + CELL.tolerance.latency) || own > (high ?? Infinity) * (1 + CELL.tolerance.latency);
   return {
     name: `${formatQuantile(quantile)} of ${name}`,
     kind: 'latency',
