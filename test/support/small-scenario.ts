@@ -44,6 +44,11 @@ const SMALLER: Readonly<Record<string, Settings>> = {
   'capacity/ad-serving.yaml': { duration: '20s', warmUp: '2s' },
   'capacity/api-servers.yaml': { duration: '30s', warmUp: '2s' },
   'capacity/chat-fan-out.yaml': { duration: '15s', warmUp: '1s' },
+  'capacity/large-system.yaml': {
+    'clients.users.arrivals': 'poisson(1250/s)',
+    'nodes.api.count': '3',
+    'faults.0.for': '5s',
+  },
   'capacity/scalability.yaml': { duration: '10s', warmUp: '1s' },
   'consensus/raft-lease-clock-bound.yaml': { 'clients.app.arrivals': 'poisson(150/s)' },
   'coordination/gossip.yaml': { 'nodes.cluster.count': '200' },

@@ -133,9 +133,8 @@ export const CELL = {
   errors: 2.5,
   /** A pessimistic cell may move the answer of a search by this factor. */
   answerTolerance: 1.08,
-  /** The real time of an operation, from which a wait of at least `announced` is predicted. */
+  /** The real time of an operation, from which the wait for the full size is predicted. */
   operationTime: { general: 80_000, compiled: 15_000 },
-  announced: 60 * SECOND,
 } as const;
 
 /** The index of the first seed that confirms a miss. No experiment reaches it by its stopping rule. */

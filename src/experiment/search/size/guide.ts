@@ -14,6 +14,7 @@ import { changeOf, hasConstantLoad, mayResize } from '../../run/constant-load.js
 import { relevantResources } from '../../run/key-classes.js';
 import { loadOf } from '../../run/load.js';
 import { usedBy } from '../../verdict/bounds/strain.js';
+import { isLargeSystem } from '../../verdict/cell/first-cell.js';
 import type { Axis } from './axis.js';
 import type { TestedValue } from './outcome.js';
 
@@ -62,7 +63,8 @@ export async function estimatedStart(
   const isBurst =
     changeOf({ ...scenario, faults: [] }) ||
     scenario.clients.some((each) => each.maxOperations < Infinity && !isListener(each));
-  if (isBurst) return undefined;
+  // A hopeless value of a large system may need its full size, which costs more than a poor start.
+  if (isBurst && !isLargeSystem(scenario)) return undefined;
   const utilisationAt = (number: number) => estimatedUtilisation(scenarioAt(number), models);
   const excess = (await utilisationAt(first)) / START.utilisation;
   const exact = goal === 'smallest' ? first * excess : first / excess;

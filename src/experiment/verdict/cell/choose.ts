@@ -1,7 +1,6 @@
 /** Finds the smallest cell that can stand for a large system, or says why it runs at its full size. */
 
 import { factorOf, thinningOf } from '../../../analysis/record/scale.js';
-import { formatDuration } from '../../../kernel/format.js';
 import { SECOND } from '../../../kernel/time.js';
 import type { Models } from '../../../scenario/source.js';
 import { divisionsOf, scaleOf } from '../../run/cell.js';
@@ -12,6 +11,9 @@ import { notice, type Procedure, type Purpose, trialOf } from '../trials.js';
 import { checkCell, FULL_SIZE } from './check.js';
 import { firstCellOf, leastDurationOf, peakRateOf } from './first-cell.js';
 import { type Objection, strainIn } from './strain.js';
+
+/** A shorter wait is not announced. */
+const MINUTE = 60 * SECOND;
 
 type Timed = (planned: PlannedScenario) => Procedure<PlannedScenario>;
 
@@ -76,10 +78,10 @@ function largerCell(stated: PlannedScenario, cell: CellPlan, { group }: Objectio
 function* announced(stated: PlannedScenario, models: Models, why: string): Procedure<void> {
   const operations = (SEEDS.min * peakRateOf(stated) * leastDurationOf(stated)) / SECOND;
   const time = operations * CELL.operationTime[engineOf(stated, models, {}).name];
-  if (time >= CELL.announced)
+  if (time >= MINUTE)
     yield* notice(
       stated,
       `simulating the full size, because ${why}`,
-      `A verdict will take roughly ${formatDuration(Number(time.toPrecision(1)))} on one core, or more`,
+      `A verdict will take roughly ${Number((time / MINUTE).toPrecision(1))} min on one core, or more`,
     );
 }

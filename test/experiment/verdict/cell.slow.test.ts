@@ -1,0 +1,112 @@
+/** When a cell may stand for a large system. Each test stops before the first long run at full size. */
+import { expect, test } from 'vitest';
+import { scaleOf } from '../../../src/experiment/run/cell.js';
+import { withPlan } from '../../../src/experiment/run/run-plan.js';
+import { runOne, runProcedureHere } from '../../../src/experiment/run-one.js';
+import { checkCell } from '../../../src/experiment/verdict/cell/check.js';
+import { firstCellOf } from '../../../src/experiment/verdict/cell/first-cell.js';
+import { strainIn } from '../../../src/experiment/verdict/cell/strain.js';
+import { chooseTimes } from '../../../src/experiment/verdict/times/horizon.js';
+import { trialOf } from '../../../src/experiment/verdict/trials.js';
+import { sourceOfText } from '../../support/advice.js';
+
+const load = ({
+  steps = '',
+  groups = '',
+  rest = '',
+  keys = 'uniform(10M)',
+  balance = 'round-robin',
+  count = 120,
+}) =>
+  sourceOfText(`
+regions: { us: { zones: 3 } }
+network: { latency: 0.1ms, zoneLatency: 0.2ms }
+duration: 600s
+warmUp: 1s
+nodes:
+  lb: { model: load-balancer, placement: { in: us, regional: true }, params: { upstream: api, balance: ${balance}, attempts: 3 } }
+  api: { model: service, count: ${count}, params: { cores: 4, operations: [ compute exponential(4ms) ${steps} ] } }
+  ${groups}
+clients: { users: { target: lb, arrivals: poisson(50000/s), keys: "${keys}", timeout: 1s } }
+expect: [ p99(users) < 50ms ]
+${rest}`).load();
+
+async function checked(parts) {
+  const { scenario, models } = await load(parts);
+  return runProcedureHere(checkCell(withPlan(scenario, { cell: firstCellOf(scenario) }), models), models);
+}
+
+const shards = {
+  steps: ', call shards.read',
+  groups:
+    'shards: { model: cache, count: 100, params: { threads: 1, hitRatio: 100%, service: exponential(0.8ms) } }',
+};
+
+test('a plain system passes the check, with a small error', async () => {
+  expect((await checked({})).error.latency).toBeLessThan(0.07);
+});
+
+test('a hot key that only the whole system has is found, although the cell is divided exactly', async () => {
+  const check = async (keys) => {
+    const { scenario, models } = await load({ ...shards, keys });
+    const cell = { factorMax: 50, kept: [], busy: ['api', 'shards'] };
+    return runProcedureHere(checkCell(withPlan(scenario, { cell }), models), models);
+  };
+  expect(await check('zipf(10M, 0.8)')).toMatchObject({ group: 'shards' });
+  expect(await check('uniform(10M)')).not.toHaveProperty('why');
+});
+
+test('failures that need many dead nodes are found', async () => {
+  const rest = 'faults: [ { at: 5s, for: 2s, crash: "zone(us-a, api)" } ]';
+  expect((await checked({ rest, balance: 'least-connections' })).why).toMatch(/failures of users with crash/);
+});
+
+test('a single node that only a catch-up saturates is found in the long run of the cell', async () => {
+  const strainWith = async (rest) => {
+    const { scenario, models } = await load({
+      steps: ', call db',
+      groups:
+        'db: { model: service, placement: { in: us, regional: true }, params: { cores: 50, operations: [ compute 0.5ms ] } }',
+      rest,
+    });
+    const planned = withPlan({ ...scenario, duration: 12e9 }, { cell: firstCellOf(scenario) });
+    return strainIn(runProcedureHere(trialOf(planned, models, ['1']), models));
+  };
+  expect(await strainWith('faults: [ { at: 5s, for: 0.8s, pause: api } ]')).toMatchObject({ group: 'db' });
+  expect(await strainWith('')).toBeUndefined();
+});
+
+test('a part that does not divide is named, with the expected time, before the full size runs', async () => {
+  const { scenario, models } = await load({
+    count: 60,
+    rest: 'faults: [ { at: 5s, for: 2s, pause: api/1 } ]',
+  });
+  const procedure = chooseTimes(scenario, models);
+  let { value } = procedure.next();
+  for (; !value.notice; { value } = procedure.next())
+    for (const seed of value.seeds) value.collector.add(runOne(value.scenario, models, seed));
+  expect(value.notice.reason).toMatch(/full size, because api needs its true load on its cores/);
+  expect(value.notice.wait).toMatch(/roughly \d+ min/);
+  expect(scaleOf(procedure.next().value)).toBeUndefined();
+});
+
+test('scaleDown: 1 gives the full size without any run', async () => {
+  const { scenario, models } = await load({ rest: 'scaleDown: 1' });
+  const { done, value } = chooseTimes(scenario, models).next();
+  expect([done, scaleOf(value)]).toEqual([true, undefined]);
+});
+
+test('a bound that lies within the error of the cell is inconclusive', async () => {
+  const { scenario, models } = await load({});
+  const resultWith = (to) => {
+    const error = { latency: 0, failures: 0, shifts: [{ metric: 'p99(users)', from: 10, to }] };
+    const planned = withPlan({ ...scenario, duration: 4e9 }, { cell: { ...firstCellOf(scenario), error } });
+    return runProcedureHere(
+      trialOf(planned, models, ['1', '2', '3', '4']),
+      models,
+    ).evaluator.expectations()[0];
+  };
+  const [exact, near, far] = [10, 11, 30].map(resultWith);
+  expect([exact.verdict, near.verdict, far.verdict]).toEqual(['pass', 'pass', 'inconclusive']);
+  expect(near.metric.ciHigh - exact.metric.ciHigh).toBeCloseTo(0.1 * exact.metric.value);
+});
