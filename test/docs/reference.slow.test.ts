@@ -9,6 +9,7 @@ import { parseScenario } from '../../src/host/builtin.js';
 import type { Json } from '../../src/kernel/json.js';
 import * as modelApi from '../../src/model/index.js';
 import { EXPRESSION_KINDS } from '../../src/scenario/expression/meanings.js';
+import { foretellIn } from '../support/foretell.js';
 import { models } from '../support/small-scenario.js';
 
 const ROOT = new URL('../..', import.meta.url).pathname;
@@ -44,9 +45,8 @@ test('the reference pages and the schema are up to date (run npm run docs)', () 
 
 test('the model API page lists every exported value', () => {
   expect(Object.keys(modelApi).length).toBeGreaterThan(40);
-  expect(Object.keys(modelApi).filter((name) => !pageOf('model-api').includes(`### \`${name}\``))).toEqual(
-    [],
-  );
+  const isListed = (name: string) => new RegExp(`^(###|\\|) \`${name}\``, 'm').test(pageOf('model-api'));
+  expect(Object.keys(modelApi).filter((name) => !isListed(name))).toEqual([]);
 });
 
 /** The keys of all mappings and the keywords that are allowed as their values. */
@@ -71,6 +71,14 @@ test('every key and keyword of scenario files is in the reference', () => {
   expect(words.size).toBeGreaterThan(200);
   expect([...words].filter((word) => !allPages.includes(`\`${word}\``))).toEqual([]);
   expect(allPages).not.toContain('`electionTimeouts`'); // negative control
+});
+
+test('foretell schema describes the nested fields that the page of results leaves out', () => {
+  const { $defs } = JSON.parse(foretellIn(ROOT)('schema').stdout);
+  const names = [...pageOf('results').matchAll(/^## (.+)/gm)].map(([, name]) => name!);
+  expect(names.filter((name) => !(name in $defs))).toEqual([]);
+  const { description } = $defs['result.engine'].properties.reason;
+  expect([description, pageOf('results').includes(description)]).toEqual(['Why this engine ran.', false]);
 });
 
 /** The type that the reference gives for a parameter of a model. */

@@ -20,6 +20,8 @@ export const plain = (text = '') =>
 export const sentence = (text) =>
   plain(text.replace(/^[a-z](?=[a-z]*[ ,:;])/, (first) => first.toUpperCase()).replace(/(?<![.?!])$/, '.'));
 
+export const firstSentence = (text = '') => text.split(/(?<=\.)\s+(?=[A-Z`])/)[0];
+
 /** Formats a table and omits its empty columns. Returns the empty string if there are no rows. */
 export function table(titles, rows) {
   if (rows.length === 0) return '';

@@ -2,7 +2,7 @@
 
 import { createRequire } from 'node:module';
 import { relative } from 'node:path';
-import { code, codeBlock, plain } from './markdown.mjs';
+import { code, codeBlock, firstSentence, plain, table } from './markdown.mjs';
 
 const ts = createRequire(new URL('../packages/', import.meta.url))('typescript');
 
@@ -26,51 +26,68 @@ const SECTIONS = [
   ['', 'Time, collections and other utilities'],
 ];
 
+/** The declarations that nearly every model needs. The page prints them whole, and only names the other exports. */
+const PRINTED = [
+  'defineModel',
+  'Model',
+  'Assumptions',
+  'Context',
+  'Disk',
+  'Request',
+  'Reply',
+  'CallResult',
+  'Process',
+  'Monitor',
+  'MonitoredGroup',
+];
+
 export function modelApiPage() {
   const options = { module: ts.ModuleKind.NodeNext, noLib: true, types: [] };
   const program = ts.createProgram([INDEX], options);
   const checker = program.getTypeChecker();
-  const symbols = documentedSymbols(checker, checker.getSymbolAtLocation(program.getSourceFile(INDEX)));
+  const exported = checker
+    .getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(INDEX)))
+    .map((symbol) => (symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol));
+  const bySection = Map.groupBy(exported, (symbol) =>
+    SECTIONS.find(([prefix]) => fileOf(symbol).startsWith(prefix)),
+  );
   return [
     '# Model API',
-    'This page lists the exports of `foretell/model`, and the types that they refer to. A model is an object of type [`Model`](#model), and its handlers act on the simulated world through a [`Context`](#context). For an introduction, see [Write a model](../tutorials/write-a-model.md).',
-    ...SECTIONS.flatMap((section) => [
-      `## ${section[1]}`,
-      ...[...symbols]
-        .filter(([symbol]) => SECTIONS.find(([prefix]) => fileOf(symbol).startsWith(prefix)) === section)
-        .flatMap(([symbol, isExported]) => entry(checker, symbol, isExported)),
-    ]),
+    'A model is an object of type [`Model`](#model), and its handlers act on the simulated world through a [`Context`](#context). For an introduction, see [Write a model](../tutorials/write-a-model.md).',
+    'This page prints the main declarations of `foretell/model`, and names its other exports. The type declarations of the package have the signatures and comments of all of them. Your editor shows these, and they begin at `node_modules/foretell/dist/src/model/index.d.ts`.',
+    ...SECTIONS.flatMap((section) => [`## ${section[1]}`, ...blocksOf(checker, bySection.get(section))]),
   ];
 }
 
 const fileOf = (symbol) => relative(SOURCES, symbol.declarations[0].getSourceFile().fileName);
 
-/** Collects the exports and the types in src/model that they refer to. The map says whether each symbol is exported. */
-function documentedSymbols(checker, index) {
-  const resolved = (symbol) =>
-    symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
-  const symbols = new Map(checker.getExportsOfModule(index).map((symbol) => [resolved(symbol), true]));
-  const visit = (node) => {
-    const named = ts.isIdentifier(node) ? checker.getSymbolAtLocation(node) : undefined;
-    const symbol = named && resolved(named);
-    const isType =
-      symbol?.declarations && symbol.flags & (ts.SymbolFlags.Interface | ts.SymbolFlags.TypeAlias);
-    if (isType && !symbols.has(symbol) && fileOf(symbol).startsWith('model/')) symbols.set(symbol, false);
-    ts.forEachChild(node, visit);
-  };
-  // The iterator of a Map also yields the entries that are added during the loop.
-  for (const [symbol] of symbols) symbol.declarations.forEach(visit);
-  return symbols;
+const commentOf = (checker, symbol) =>
+  plain(
+    ts.displayPartsToString(symbol.getDocumentationComment(checker)).replace(/\{@link (\S+?) ?\}/g, '`$1`'),
+  );
+
+/** The blocks of one section: a table of its values, the names of its types, and its printed declarations. */
+function blocksOf(checker, symbols) {
+  const named = symbols.filter(({ name }) => !PRINTED.includes(name));
+  const { true: values = [], false: types = [] } = Object.groupBy(
+    named,
+    ({ flags }) => (flags & ts.SymbolFlags.Value) !== 0,
+  );
+  const rowOf = (symbol) => [code(symbol.name), firstSentence(commentOf(checker, symbol))];
+  const printed = PRINTED.flatMap((name) => symbols.filter((symbol) => symbol.name === name));
+  return [
+    table(['Export', 'Description'], values.map(rowOf)),
+    types.length === 0 ? '' : `Types: ${types.map(({ name }) => code(name)).join(', ')}.`,
+    ...printed.flatMap((symbol) => declarationOf(checker, symbol)),
+  ];
 }
 
-function entry(checker, symbol, isExported) {
-  const comment = ts.displayPartsToString(symbol.getDocumentationComment(checker));
+function declarationOf(checker, symbol) {
   const statements = symbol.declarations.map((node) => (ts.isVariableDeclaration(node) ? node.parent : node));
   const text = statements.map((node) => node.getText().replace(/^(export )?(declare )?/, '')).join('\n');
   return [
     `### ${code(symbol.name)}`,
-    plain(comment.replace(/\{@link (\S+?) ?\}/g, '`$1`')),
-    isExported ? '' : 'This type is not exported.',
+    commentOf(checker, symbol),
     codeBlock(
       'ts',
       text.replace(/^(?: {4})+/gm, (indent) => indent.slice(indent.length / 2)),

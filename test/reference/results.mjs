@@ -1,30 +1,47 @@
-/** The reference page of the JSON that commands print, from the result definitions in the schema. */
-import { anchorOf, code, plain, table } from './markdown.mjs';
+/** The reference page of the JSON that commands print: the outer fields of the result definitions in the schema. */
+import { anchorOf, code, firstSentence, plain, table } from './markdown.mjs';
 import { PARTS, schema } from './schema.mjs';
 
 const RESULTS = Object.entries(schema.$defs).filter(
   ([name]) => !(name in PARTS || name.startsWith('params.')),
 );
 
+/** The results that scripts read most, with the fields whose own fields are described too. Other results only name their fields. */
+const DESCRIBED = {
+  result: ['expectations', 'expectations[].metric', 'advice'],
+  sizing: [],
+  capacity: ['load'],
+  hunt: [],
+};
+
 export function resultsPage() {
-  /** Maps the fields of each object type, as JSON, to the place where that type was first described. */
-  const described = new Map();
   return [
     '# JSON results',
-    'With `--json`, a command prints its result as JSON. Each heading below names a definition under `$defs` in [foretell.schema.json](../../scenarios/foretell.schema.json). In a field name, `[]` stands for each element of an array, and `*` for each key of a map.',
+    'With `--json`, a command prints its result as JSON. This page describes the fields that scripts read most. In a field name, `[]` stands for each element of an array.',
+    '`npx foretell schema` prints a JSON Schema with the type and the description of every field, at any depth. Each heading below names a definition under its `$defs`. Nested objects have definitions of their own, such as `result.rows`.',
     ...RESULTS.flatMap(([name, definition]) => [
       `## ${name}`,
       plain(definition.description),
-      ...alternativesOf(definition).flatMap((form, index, forms) => [
-        forms.length > 1 ? `### ${name}, form ${index + 1}` : '',
-        forms.length > 1 ? plain(form.description) : '',
-        table(['Field', 'Type', 'Description'], rowsOf(form, '', { name, described })),
-      ]),
+      name in DESCRIBED
+        ? table(['Field', 'Type', 'Description'], rowsOf(definition, '', DESCRIBED[name]))
+        : namesOf(definition),
     ]),
   ];
 }
 
 const alternativesOf = (type) => (type.anyOf ?? type.oneOf)?.flatMap(alternativesOf) ?? [type];
+
+/** Names the kinds of a tagged union, or else the fields of each form. */
+function namesOf(definition) {
+  const forms = alternativesOf(definition).map((form) => form.items ?? form);
+  const kinds = forms.map(({ properties }) => properties?.kind?.const);
+  if (forms.length > 1 && !kinds.includes(undefined))
+    return `Values of \`kind\`: ${kinds.map(code).join(', ')}.`;
+  return forms
+    .filter(({ properties }) => properties !== undefined)
+    .map(({ properties }) => `Fields: ${Object.keys(properties).map(code).join(', ')}.`)
+    .join('\n\n');
+}
 
 function typeText(type) {
   const texts = alternativesOf(type).map((each) => {
@@ -38,25 +55,15 @@ function typeText(type) {
   return [...new Set(texts)].join(' or ');
 }
 
-/** One row for each field at any depth. An object type that occurs again refers to its first description. */
-function rowsOf(type, path, context) {
-  return alternativesOf(type).flatMap(({ items, additionalProperties, properties, required = [] }) => {
-    const prefix = path === '' ? '' : `${path}.`;
-    if (items) return rowsOf(items, `${path}[]`, context);
-    if (properties === undefined)
-      return additionalProperties ? rowsOf(additionalProperties, `${prefix}*`, context) : [];
-    const fields = JSON.stringify(properties);
-    const first = context.described.get(fields);
-    if (first !== undefined) return [[code(path || '.'), 'object', `Has the same fields as ${first}.`]];
-    const link = `[${context.name}](#${anchorOf(context.name)})`;
-    context.described.set(fields, path === '' ? link : `${code(path)} in ${link}`);
-    return Object.entries(properties).flatMap(([key, field]) => [
-      [
-        code(prefix + key),
-        typeText(field) + (required.includes(key) ? '' : ', optional'),
-        plain(field.description),
-      ],
-      ...rowsOf(field, prefix + key, context),
-    ]);
+/** One row for each field of an object, and for each field of those that are listed in `opened`. */
+function rowsOf(type, path, opened) {
+  return alternativesOf(type).flatMap(({ items, properties = {}, required = [] }) => {
+    if (items) return rowsOf(items, `${path}[]`, opened);
+    return Object.entries(properties).flatMap(([key, field]) => {
+      const name = path === '' ? key : `${path}.${key}`;
+      const kind = typeText(field) + (required.includes(key) ? '' : ', optional');
+      const row = [code(name), kind, plain(firstSentence(field.description))];
+      return [row, ...(opened.includes(name) ? rowsOf(field, name, opened) : [])];
+    });
   });
 }
