@@ -3,31 +3,33 @@
  *
  *     npm run bench -- questions [ROW ...] [--unit SECONDS]
  *
- * It prints a Markdown table, which README.md in this folder explains. `--unit` gives T in place of measuring it.
+ * It prints a Markdown table, which README.md in this folder explains. `--unit` gives L in place of measuring it.
  */
+import { execFileSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import type { Result } from '../src/analysis/results/result.js';
-import { buildOf } from './beside/build.js';
+import { median } from './measure.js';
 import { type Measured, measure } from './questions/measure.js';
-import { ROWS, type Row, WEB_STACK } from './questions/rows.js';
+import { ROWS, type Row } from './questions/rows.js';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const UNIT_COMMIT = 'b68507105';
+/** The simulated seconds in which the order service receives five million requests. */
+const UNIT_SECONDS = 20_000;
 /** A command is stopped at this multiple of its target. */
 const STOP_FACTOR = 2;
 
-async function measureUnitMs(): Promise<number> {
-  const build = buildOf(UNIT_COMMIT, ROOT);
-  const times: number[] = [];
-  for (let i = 0; i < 3; i++) {
-    const { endMs, result, error } = await measure(build, ['run', `${build}/../${WEB_STACK}`]);
-    if (error !== undefined || result === undefined)
-      throw new Error(`T cannot be measured: ${error ?? 'no result'}`);
-    times.push(endMs);
-  }
-  return times.toSorted((a, b) => a - b)[1]!;
+/** L is the elapsed time of a new process that runs the hand-written loop, as the median of three. */
+function measureUnitMs(): number {
+  const module = JSON.stringify(new URL('./orders/loop.js', import.meta.url));
+  const code = `import(${module}).then(({ ordersLoop }) => ordersLoop(${UNIT_SECONDS}))`;
+  const times = Array.from({ length: 3 }, () => {
+    const began = performance.now();
+    execFileSync(process.execPath, ['--eval', code]);
+    return performance.now() - began;
+  });
+  return median(times);
 }
 
 function missedTargets(row: Row, { endMs, peakBytes, result }: Measured, unitMs: number): readonly string[] {
@@ -49,9 +51,9 @@ if (!names.every((name) => Object.hasOwn(ROWS, name)) || !(Number(values.unit ??
   process.exit(64);
 }
 
-const unitMs = values.unit === undefined ? await measureUnitMs() : 1000 * Number(values.unit);
-const inUnit = (ms: number | undefined) => (ms === undefined ? '–' : `${(ms / unitMs).toFixed(2)} T`);
-// A short run fills the code cache, as the first of the three runs does for T.
+const unitMs = values.unit === undefined ? measureUnitMs() : 1000 * Number(values.unit);
+const inUnit = (ms: number | undefined) => (ms === undefined ? '–' : `${(ms / unitMs).toFixed(2)} L`);
+// A short run fills the code cache.
 await measure(`${ROOT}dist`, [
   'run',
   `${ROOT}bench/questions/raft-ten-seconds.yaml`,
@@ -61,7 +63,7 @@ await measure(`${ROOT}dist`, [
 ]);
 
 console.log(
-  `T is ${(unitMs / 1000).toFixed(1)} s, with Node.js ${process.versions.node} on ${availableParallelism()} cores.\n`,
+  `L is ${(unitMs / 1000).toFixed(1)} s, with Node.js ${process.versions.node} on ${availableParallelism()} cores.\n`,
 );
 console.log('| question | right | answer | end | target | target met | operations | peak memory |');
 console.log('|---|---|--:|--:|--:|---|--:|--:|');
@@ -84,7 +86,7 @@ for (const name of names) {
     yesUnless(problems),
     inUnit(answerMs),
     `${isStopped ? 'stopped at ' : ''}${inUnit(endMs)}`,
-    `${target} T`,
+    `${target} L`,
     yesUnless(missed),
     operations.toLocaleString('en-US'),
     `${Math.round(peakBytes / 1e6)} MB`,

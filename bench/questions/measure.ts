@@ -23,7 +23,7 @@ const POLL_EVERY_MS = 50;
 /** Exit codes up to this one are verdicts. */
 const VERDICT_MAX = 2;
 
-/** @param build the folder `dist` of a checkout; one without `preload.js` reports neither operations nor memory */
+/** @param build the folder `dist` of a checkout */
 export async function measure(
   build: string,
   args: readonly string[],
@@ -31,10 +31,9 @@ export async function measure(
 ): Promise<Measured> {
   const cwd = mkdtempSync(join(tmpdir(), 'foretell-bench-'));
   const preload = pathToFileURL(`${build}/bench/questions/preload.js`);
-  const flags = existsSync(preload) ? ['--import', preload.href] : [];
   const env = { ...process.env, FORETELL_NO_ADVICE: undefined };
   const began = performance.now();
-  const child = spawn(process.execPath, [...flags, `${build}/bundle/cli.js`, ...args], {
+  const child = spawn(process.execPath, ['--import', preload.href, `${build}/bundle/cli.js`, ...args], {
     cwd,
     env,
     stdio: 'ignore',
