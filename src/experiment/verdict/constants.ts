@@ -1,5 +1,5 @@
 /**
- * The constants of a verdict, by subject. `docs/explanation/verdicts.md` lists the main ones.
+ * The constants of a verdict, by subject. `docs/contributing/verdicts.md` lists the main ones.
  *
  * Times are in ns, unless a name says otherwise. Work is counted in simulated events, which are the same on every machine and in
  * both engines. A share lies between 0 and 1.

@@ -1,5 +1,5 @@
 /**
- * The verdict of a scenario. Every command and the test library get it here; `docs/explanation/verdicts.md` has the rules.
+ * The verdict of a scenario. Every command and the test library get it here; `docs/contributing/verdicts.md` has the rules.
  *
  * `times/horizon.ts` has chosen the times. The verdict completes the sample, and then probes other times.
  */

@@ -397,7 +397,7 @@ test('a lower bound moves with a fault only if it is about the time of that faul
 });
 
 test('the table in the documentation has the values of the code', () => {
-  const page = readFileSync(new URL('../../../docs/explanation/verdicts.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../docs/contributing/verdicts.md', import.meta.url), 'utf8');
   const cells = page
     .split('## Constants')[1]!
     .split('\n## ')[0]!

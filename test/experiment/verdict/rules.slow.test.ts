@@ -1,4 +1,4 @@
-/** The rules of docs/explanation/verdicts.md, on systems whose answers follow from arithmetic. */
+/** The rules of docs/contributing/verdicts.md, on systems whose answers follow from arithmetic. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { runOne, runProcedureHere } from '../../../src/experiment/run-one.js';
