@@ -5,7 +5,7 @@ import { chartOf } from './chart.js';
 import { comparisonsIn, errorOf } from './comparison.js';
 import { PUBLISHED, type Results } from './results.js';
 import { FOLDER } from './settings.js';
-import { claimOf, cpuText, failureModesText, summaryOf, tablesOf } from './tables.js';
+import { claimOf, correctionsOf, cpuText, failureModesText, summaryOf, tablesOf } from './tables.js';
 
 const ROOT = join(FOLDER, '../..');
 const CHART = 'predicted-against-measured.svg';
@@ -26,7 +26,8 @@ export const quotationsOf = (results: Results): Readonly<Record<string, readonly
 });
 
 export async function report(results: Results): Promise<void> {
-  for (const textOf of [summaryOf, tablesOf, failureModesText, cpuText]) console.log(`\n${textOf(results)}`);
+  for (const textOf of [summaryOf, tablesOf, failureModesText, cpuText, correctionsOf])
+    console.log(`\n${textOf(results)}`);
   const comparisons = comparisonsIn(results);
   if (comparisons.every(({ first, measured }) => errorOf('meanMs', first, measured) === undefined)) return;
   const isPublished = results.folder === PUBLISHED;

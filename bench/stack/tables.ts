@@ -43,7 +43,6 @@ function studyText(heading: string, checks: readonly Check[], results: Results):
     ...Object.entries(results.read('measured')).flatMap(([name, { invalid }]) =>
       invalid ? `The measurement \`${name}\` is invalid, and must be repeated: ${invalid}.` : [],
     ),
-    ...(because ? [`Correction: ${because}`] : []),
   ].join('\n\n');
 }
 
@@ -80,27 +79,28 @@ export function summaryOf(results: Results): string {
   );
 }
 
+/** The reasons for the corrected predictions of all studies. The command prints them, and the documents leave them out. */
+export function correctionsOf(results: Results): string {
+  const corrected = [results, results.of('failure-modes'), results.of('cpu')].flatMap((study) =>
+    Object.entries(study.read('corrected')),
+  );
+  return [...Map.groupBy(corrected, ([, { because }]) => because)]
+    .map(([because, all]) => `- Correction of ${all.map(([name]) => `\`${name}\``).join(', ')}: ${because}`)
+    .join('\n');
+}
+
 export function tablesOf(results: Results): string {
-  const comparisons = comparisonsIn(results);
-  const reasons = Object.entries(results.read('corrected'));
-  const corrections = [...new Set(reasons.map(([, { because }]) => because))].map((because) => {
-    const names = reasons.filter(([, each]) => each.because === because).map(([name]) => `\`${name}\``);
-    return `- Correction of ${names.join(', ')}: ${because}`;
-  });
   return [
     table(
       ['Change', 'Quantity', 'Measured (95 % interval)', 'First prediction', 'Corrected prediction'],
-      comparisons.map(comparisonRow),
+      comparisonsIn(results).map(comparisonRow),
     ),
-    corrections.join('\n'),
     table(
       ['Design', 'Measured', 'First remedy', 'Measured with the remedy', 'Works'],
       repairsIn(results).map(repairRow),
     ),
     conditionsText(results),
-  ]
-    .filter((part) => part !== '')
-    .join('\n\n');
+  ].join('\n\n');
 }
 
 const table = (head: readonly string[], rows: readonly (readonly string[])[]) =>

@@ -2,7 +2,7 @@
  * A key-value store that is replicated with Viewstamped Replication (VR), which keeps its log in memory only.
  *
  * Barbara Liskov and James Cowling, "Viewstamped Replication Revisited", 2012, to which the section numbers in `vr/`
- * refer. The model corrects the paper's state transfer and recovery; see `docs/explanation/errata.md`.
+ * refer. The model corrects the paper's state transfer and recovery; see `docs/contributing/errata.md`.
  */
 import { newReplica } from './replica/replica.js';
 import { LEAVES_OUT, replicatedStore } from './replica/store.js';

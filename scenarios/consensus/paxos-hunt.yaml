@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # The protocol is correct by default. To hunt for a published error, set the parameter flaw to
-# accept-without-promise; see docs/explanation/errata.md.
+# accept-without-promise; see docs/explanation/accuracy.md.
 name: Multi-Paxos, hunted
 question: Does Multi-Paxos stay correct under all faults?
 duration: 5s

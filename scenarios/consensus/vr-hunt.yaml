@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # The protocol is correct by default. To hunt for a published error, set the parameter flaw to
-# state-transfer or diskless-recovery; see docs/explanation/errata.md.
+# state-transfer or diskless-recovery; see docs/explanation/accuracy.md.
 name: Viewstamped Replication, hunted
 question: Does Viewstamped Replication stay correct under all faults?
 duration: 5s

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The protocol is correct. docs/explanation/errata.md lists the flaws that were injected into it, and how long this hunt
-# took to find them.
+# The protocol is correct. docs/explanation/accuracy.md says how often this hunt finds the flaws that were
+# injected into it.
 name: ZAB, hunted
 question: Does ZAB stay correct under all faults?
 duration: 5s

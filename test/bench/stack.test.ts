@@ -12,7 +12,7 @@ import { type Answer, type Measurement, Results } from '../../bench/stack/result
 import { NoMapping, settingsOf } from '../../bench/stack/settings.js';
 import { answerOf, capacityOf, outageOf, type Repetition } from '../../bench/stack/statistics.js';
 import { QUANTITY } from '../../bench/stack/studies.js';
-import { summaryOf, tablesOf } from '../../bench/stack/tables.js';
+import { correctionsOf, summaryOf, tablesOf } from '../../bench/stack/tables.js';
 
 const POOL = 'nodes.web.calls.postgresql.limit';
 const IDLE = { ownCores: 0.6, otherCores: 0.05, latenessMsP99: 2, pauseMsMax: 30 };
@@ -145,7 +145,7 @@ test('the report keeps a miss beside its correction, and does not count invalid 
   results.write('corrected', { 'hot-row': { ...mean(95), because: 'Waiters race.' } });
   results.write('measured', { 'hot-row': measured(mean(100)), 'higher-load': measured(mean(100), 'busy') });
   expect(tablesOf(results)).toContain('| mean | 100 ms | 80.0 ms, −20.0 %, **missed** | 95.0 ms, −5.0 % |');
-  expect(tablesOf(results)).toContain('`hot-row`: Waiters race.');
+  expect(correctionsOf(results)).toContain('`hot-row`: Waiters race.');
   expect(summaryOf(results)).toMatch(/ 0 of 18 first predictions .*, 1 did after corrections/);
 });
 

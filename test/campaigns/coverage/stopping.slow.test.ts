@@ -1,6 +1,6 @@
 /**
  * Measures how often the interval of a bound contains the true value after the stopping rule has ended the runs.
- * `npm run campaign -- coverage-stopping` prints the table in docs/explanation/statistics.md. The test suite runs one small system.
+ * `npm run campaign -- coverage-stopping` prints a table of the coverages. The test suite runs one small system.
  *
  * Many runs of a system form a population, whose value is the truth. Each experiment draws runs from it with replacement.
  */

@@ -1,6 +1,6 @@
 /**
  * Measures how often the verdicts of `foretell run` are wrong. `npm run campaign -- verdicts` runs all systems and prints
- * the table in docs/explanation/statistics.md. The test suite runs two of them.
+ * the table in docs/explanation/accuracy.md. The test suite runs two of them.
  *
  * Many runs of a system form a population, whose merged value is the truth. Each experiment draws runs from that
  * population at random, with replacement, and gets the final verdict. The truth is therefore exact. Runs at other times are simulated.

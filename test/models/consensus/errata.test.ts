@@ -1,4 +1,4 @@
-/** Plays the counterexamples of `docs/explanation/errata.md`. Each script violates agreement with the flaw, and only then. */
+/** Plays the counterexamples of `docs/contributing/errata.md`. Each script violates agreement with the flaw, and only then. */
 import { describe, expect, test } from 'vitest';
 import { paxos } from '../../../models/consensus/paxos.js';
 import type { State } from '../../../models/consensus/vr/types.js';
