@@ -1,4 +1,4 @@
-/** The structure of the documentation: links resolve, every page is in the index, and src/ contains no Markdown. */
+/** The structure of the documentation: links resolve, every page is in the index, the manual keeps its budget, and src/ contains no Markdown. */
 import { readdirSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { expect, test } from 'vitest';
@@ -36,6 +36,22 @@ test('the index links to every page, except the pages of model families and for 
   const pages = documents.flatMap((path) => /^docs\/(?!contributing)([^/]+\/[^/]+)$/.exec(path)?.[1] ?? []);
   expect(pages.length).toBeGreaterThan(30);
   expect(pages.filter((page) => !index.includes(`](${page})`))).toEqual([]);
+});
+
+/** The written pages of the manual, without the generated reference and the pages for contributors. */
+const manual = documents.filter((path) => /^docs\/(?!contributing\/|reference\/)/.test(path));
+
+test('the README links to every page of the manual', () => {
+  expect(manual.filter((page) => !read('README.md').includes(`](${page})`))).toEqual([]);
+});
+
+test('the manual and the README keep their budgets of pages and words', () => {
+  /** Counts as `wc -w` does, with tables and code. */
+  const wordsIn = (path: string) => read(path).match(/\S+/g)!.length;
+  expect(manual.length).toBeLessThanOrEqual(35);
+  expect(manual.reduce((sum, path) => sum + wordsIn(path), 0)).toBeLessThanOrEqual(75_000);
+  expect(manual.filter((path) => wordsIn(path) > 6000)).toEqual([]);
+  expect(wordsIn('README.md')).toBeLessThanOrEqual(1100);
 });
 
 test('src/ contains no Markdown', () => {

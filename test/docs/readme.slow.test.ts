@@ -3,13 +3,23 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
-import { blocksOf, matchesPrinted, runAll } from '../support/documents.js';
+import { blocksOf, matchesPrinted, mismatches, runAll } from '../support/documents.js';
 import { effort } from '../support/effort.js';
-import { projectOutside, projectWithoutCode } from '../support/outside.js';
+import { LOST_WRITES } from '../support/lost-writes.js';
+import { projectOutside, projectWithoutCode, WITH_ADVICE } from '../support/outside.js';
 import { ROOT } from '../support/repository.js';
 
 /** A row of the table of classics: its topic and its command. */
 const CLASSIC = /^\| \[(.+?)\]\(\S+\) \| `(.+?)`/gm;
+
+const propertyTest = (replication: string) => `import { assertHolds, loadScenario } from 'foretell/testing';
+import { test } from 'vitest';
+
+test('a failover loses no acknowledged write', { timeout: 60_000 }, () => {
+  const design = loadScenario('lost-writes.yaml', { set: { 'nodes.db.params.replication': '${replication}' } });
+  assertHolds(design, { runs: 50 });
+});
+`;
 
 describe('the README', () => {
   const readme = readFileSync(join(ROOT, 'README.md'), 'utf8');
@@ -44,10 +54,6 @@ describe('the README', () => {
     );
   });
 
-  test('it has at most ten links outside the table of classics', () => {
-    expect(readme.replace(CLASSIC, '').match(/\]\(/g)!.length).toBeLessThanOrEqual(10);
-  });
-
   test('the command of each classic works, and only the asynchronous failover fails', () => {
     const clone = projectWithoutCode();
     onTestFinished(clone.remove);
@@ -66,19 +72,30 @@ describe('the README', () => {
     });
   });
 
-  test('its console blocks match the real output, and its property test passes only with the fix', () => {
-    // The search for a remedy takes too long for the gate. `guides.slow.test.ts` checks one for a smaller design.
-    const shorter = { 'daily(480/s': '--no-advice --no-report --runs 1' };
-    const ran = runAll('README.md', project, { hasReports: true, shorter });
-    expect(ran.map(({ code }) => code)).toEqual([0, 1, 0, 1]);
-    for (const { output, printed } of ran)
-      expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
+  test('its example prints what it shows, fails under more load, and needs four database nodes for the stricter SLO', () => {
+    const ran = runAll('README.md', project, { hasReports: true });
+    expect([ran.map(({ code }) => code), mismatches(ran)]).toEqual([[0], []]);
     expect(matchesPrinted('FAIL  something else\n…', ran[0]!.output)).toBe(false); // negative control
+    const busier = '--set "clients.users.arrivals=daily(480/s, peak=3, at=20:00)" --runs 1';
+    expect(project.run(`npx foretell run web-stack.yaml ${busier} --no-report --jobs 1`).code).toBe(1);
+    const size = project.run(`npx foretell ${/`(size .+?)`/.exec(readme)![1]} --jobs 1`);
+    expect(size).toEqual({ code: 0, output: expect.stringMatching(/^ +4 .* PASS \(answer\)$/m) });
+  });
+
+  test('a hunt shrinks a lost write that a run misses, and a property test passes only with the fix', () => {
+    writeFileSync(join(project.folder, 'lost-writes.yaml'), LOST_WRITES);
     expect(project.run('npx foretell run lost-writes.yaml --no-report').code).toBe(0);
-    expect(project.run('npx vitest run database.test.js').code).toBe(0);
-    const { text } = blocks.find(({ file }) => file === 'database.test.js')!;
-    writeFileSync(join(project.folder, 'database.test.js'), text.replace('semi-sync', 'async'));
-    expect(project.run('npx vitest run database.test.js').output).toContain('linearizable(app) fails');
+    const hunt = project.run(`${WITH_ADVICE}npx foretell hunt lost-writes.yaml --jobs 1`);
+    expect(hunt.code).toBe(1);
+    expect(hunt.output.replace(/\s+/g, ' ')).toMatch(
+      /Cause: partition isolate\(primary\(db\)\).* to 1 fault and 3 operations .* read key 0 returns null .*Next: Change the replication of db from async to semi-sync/,
+    );
+    const tested = (replication: string) => {
+      writeFileSync(join(project.folder, 'database.test.js'), propertyTest(replication));
+      return project.run('npx vitest run database.test.js');
+    };
+    expect(tested('semi-sync').code).toBe(0);
+    expect(tested('async').output).toContain('linearizable(app) fails');
   });
 
   test('the table of replication guarantees matches the simulation', () => {

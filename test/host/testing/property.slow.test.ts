@@ -15,6 +15,7 @@ import {
 import { combineDigests } from '../../../src/kernel/digest.js';
 import type { AnyModel } from '../../../src/model/index.js';
 import { DIGEST_LINE } from '../../../src/scenario/recorded.js';
+import { LOST_WRITES } from '../../support/lost-writes.js';
 import { runDetailsOf } from '../../support/run-details.js';
 import { doublyWrong, durable, forgetful, load, messageOf, OUT, TEXT } from './register.js';
 
@@ -28,10 +29,10 @@ const raft = (reads: string) =>
 const flat = (message: string) => message.replace(/\s+/g, ' ');
 const pathIn = (message: string) => message.match(/foretell replay (\S+)/)![1]!;
 
-test('the failure of the property test in the README fits on one screen', () => {
+test('the failure of a property test of a database fits on one screen', () => {
   const file = `${OUT}/lost-writes.yaml`;
   mkdirSync(OUT, { recursive: true });
-  writeFileSync(file, /file=lost-writes.yaml\n([^`]*)/.exec(readFileSync('README.md', 'utf8'))![1]!);
+  writeFileSync(file, LOST_WRITES);
   const message = messageOf(() => assertHolds(loadScenario(file), { runs: 50, out: OUT }));
   expect(message).toContain('Steps that lead');
   expect(message.split('\n').length).toBeLessThanOrEqual(45);
