@@ -3,7 +3,7 @@
  *
  *     npm run bench -- questions [ROW ...] [--unit SECONDS]
  *
- * It prints a Markdown table, which README.md in this folder explains. `--unit` gives L in place of measuring it.
+ * It prints a Markdown table. README.md in this folder defines the unit L. `--unit` gives L in place of measuring it.
  */
 import { execFileSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';

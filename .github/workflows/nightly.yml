@@ -1,4 +1,4 @@
-# Runs the long tests that have waited longest. See "Continuous integration" in CONTRIBUTING.md.
+# Runs the long tests that have waited longest. See docs/contributing/releasing.md.
 name: nightly
 on:
   schedule:

@@ -1,4 +1,4 @@
-# Deploys the documentation site, which includes the browser page, to GitHub Pages. See "Releasing" in CONTRIBUTING.md.
+# Deploys the documentation site, which includes the browser page, to GitHub Pages. See docs/contributing/releasing.md.
 name: pages
 on:
   push:

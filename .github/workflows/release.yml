@@ -1,4 +1,4 @@
-# Publishes the package for a version tag. See "Releasing" in CONTRIBUTING.md.
+# Publishes the package for a version tag. See docs/contributing/releasing.md.
 name: release
 on:
   push:

@@ -1,5 +1,5 @@
 /**
- * Runs one whole campaign. CONTRIBUTING.md describes each of them.
+ * Runs one whole campaign. test/README.md describes each of them.
  *
  *     npm run campaign -- NAME [ARGUMENTS]
  */

@@ -1,4 +1,4 @@
-/** `npm run soak`: runs the tests that are too long for the gate. See "Running the tests" in CONTRIBUTING.md. */
+/** `npm run soak`: runs the tests that are too long for the gate. See "Long tests" in test/README.md. */
 import { execSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';

@@ -1,5 +1,5 @@
 /**
- * Checks the test cases of other projects in place. `docs/explanation/accuracy.md` describes them.
+ * Checks the test cases of other projects in place. `test/README.md` describes them.
  *
  *     npm run campaign -- conformance FOLDER...
  */
