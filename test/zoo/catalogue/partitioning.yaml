@@ -180,7 +180,7 @@ mutants:
     scenario: test/scenarios/partitioning/sharded-hunt-progress.yaml
     foundBy: [progress(app) within 1500ms]
   - name: a new holder gets appends before it has confirmed its copy
-    source: 'a bug of this model until version 0.2.0, which a hunt found once in 20,000 seeds'
+    source: 'the rule that a holder confirms its copy before it gets appends'
     file: models/partitioning/sharded-store/sending.ts
     test: test/models/partitioning/sharded-store-rules.slow.test.ts
     find: "if (whole) sendLog("
