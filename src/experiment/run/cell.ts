@@ -25,6 +25,8 @@ import { type CellPlan, type PlannedScenario, withPlan } from './run-plan.js';
 
 /** Fewer nodes balance their load differently. Shards need more, so that not every node has a replica of every key. */
 const NODES_MIN = { scalable: 6, sharded: 12 } as const;
+/** Until a run shows which groups are busy, the widest one counts as busy if it can be divided by this factor. */
+const WIDE = 4;
 /** Fewer keys are not divided, because most of them would be hot. */
 const KEYS_MIN = 1000;
 
@@ -123,7 +125,9 @@ const sizeOf = ({ count, least, step }: Division, factor: number): number =>
 
 /** Among the large factors that divide one of the busy groups exactly, the one that comes closest for all of them. */
 function fittedFactor(divisions: readonly Division[], { factorMax, busy }: CellPlan): number {
-  const wanted = divisions.filter(({ name }) => busy.includes(name));
+  const widest = greatest(divisions, ({ count }) => count);
+  const guessed = widest && widest.count >= WIDE * widest.least ? [widest] : [];
+  const wanted = busy.length > 0 ? divisions.filter(({ name }) => busy.includes(name)) : guessed;
   const most = Math.min(factorMax, ...wanted.map(({ count, least }) => count / least));
   const factors = wanted.flatMap((each) => {
     const smallest = sizeOf(each, most);

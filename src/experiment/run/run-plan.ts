@@ -51,7 +51,7 @@ export interface CellPlan {
   readonly factorMax: number;
   /** The groups that keep all their nodes. */
   readonly kept: readonly string[];
-  /** The groups whose nodes must have their true load. */
+  /** The groups whose nodes have been seen to need their true load. */
   readonly busy: readonly string[];
   /** Set once the cell has been checked against the whole system. */
   readonly error?: CellError;

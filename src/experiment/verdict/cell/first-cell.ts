@@ -1,6 +1,6 @@
 /** Reads from a scenario whether it can run on a cell, and how small that may be. */
 
-import { greatest, sumOf } from '../../../kernel/collect.js';
+import { sumOf } from '../../../kernel/collect.js';
 import { type Instant, SECOND } from '../../../kernel/time.js';
 import { groupsOf, type Selector } from '../../../language/selectors/selector.js';
 import { boundedBy, isCorrectness } from '../../../scenario/expectations/bounded.js';
@@ -9,7 +9,6 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import { windowsOf } from '../../../scenario/timing.js';
 import { isPermanent, selectorsOf } from '../../../sim/faults/index.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
-import { divisionsOf } from '../../run/cell.js';
 import { mayResize } from '../../run/constant-load.js';
 import { loadOf, rateOf } from '../../run/load.js';
 import type { CellPlan } from '../../run/run-plan.js';
@@ -46,7 +45,6 @@ export function firstCellOf(scenario: Scenario): CellPlan | string {
     ...network.links.flatMap(({ from, to }) => [from, to]),
   ];
   const kept = [...new Set(selectors.flatMap((each) => singledOutBy(each, scenario)))];
-  const widest = greatest(divisionsOf(scenario, kept), ({ count }) => count);
   const rate = peakRateOf(scenario);
   const { peakAt } = loadOf(scenario)!;
   const factorMax = Math.min(
@@ -56,9 +54,7 @@ export function firstCellOf(scenario: Scenario): CellPlan | string {
     ...windowsOf(scenario).map((window) => (rate * window) / SECOND / CELL.windowOperations),
   );
   if (factorMax < CELL.factorMin) return 'a client group or a time window would get too few operations';
-  // A narrow group is left to the guard against strain, which divides it if it is busy.
-  const isWide = widest !== undefined && widest.count >= CELL.step * widest.least;
-  return { factorMax, kept, busy: isWide ? [widest.name] : [] };
+  return { factorMax, kept, busy: [] };
 }
 
 function obstacleIn(scenario: Scenario): string | undefined {
