@@ -122,9 +122,9 @@ export const CELL = {
   /** A check at full size measures this many operations, and at least this many jobs in a row on a node with keys. */
   checkOperations: 30_000,
   checkJobs: 64,
-  /** The most operations that it spends on filling the queues. They never fill above the utilisation `overloaded`. */
+  /** It fills the queues up to the utilisation `filled`, and those of busier resources if this many operations suffice. */
+  filled: 0.9,
   checkWarmUpMax: 200_000,
-  overloaded: 0.98,
   /** It gives the system at most this long to react to a fault, and repeats its run on a cell at most this often. */
   reaction: 60 * SECOND,
   matchedRunsMax: 500,

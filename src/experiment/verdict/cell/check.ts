@@ -130,18 +130,18 @@ function wholeTimesOf(planned: PlannedScenario, cell: Trial): WholeTimes {
   const [least, most] = [leastWarmUp(planned), timeFor(CELL.checkWarmUpMax, planned)];
   const resources = resourcesIn(cell.evaluator.merged);
   const serviceOf = (resource: ResourceMetrics) => serviceTimeOf(resource, cell);
-  const filled = 2 * Math.max(0, ...resources.map((each) => memoryOf(each, serviceOf(each))));
-  const isOverloaded = resources.some(
-    (each) => !each.isMemory && (utilisationOf(each) ?? 0) > CELL.overloaded,
-  );
-  const warmUp = isOverloaded ? least : Math.max(least, Math.min(roundUp(Math.ceil(filled)), most));
+  const fillingOf = (all: readonly ResourceMetrics[]) =>
+    2 * Math.max(0, ...all.map((each) => memoryOf(each, serviceOf(each))));
+  const needed = fillingOf(resources.filter((each) => (utilisationOf(each) ?? 0) <= CELL.filled));
+  const isSteady = fillingOf(resources) <= Math.max(most, needed);
+  const warmUp = roundUp(Math.ceil(Math.max(least, isSteady ? fillingOf(resources) : needed)));
   // The nodes of a group can be told apart only over many of their jobs.
   const uneven = resources.filter(
     (each) => each.capacity < Infinity && !each.isRate && !isSpreadEvenly(each.group, planned),
   );
   const jobs = roundUp(Math.ceil(CELL.checkJobs * Math.max(0, ...uneven.map(serviceOf))));
   const measured = Math.max(timeFor(CELL.checkOperations, planned), Math.min(jobs, most));
-  return { warmUp, measured, isSteady: warmUp >= filled && !isOverloaded };
+  return { warmUp, measured, isSteady };
 }
 
 function wholeTrialOf(
