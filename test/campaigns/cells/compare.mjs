@@ -28,9 +28,9 @@ function foretell(...args) {
 }
 
 /** The p99 of two runs at full size with other seeds, as a multiple of the bound. */
-async function fullUse(file, count) {
+async function useAtFullSize(file, warmUp, count) {
   const { scenario, models } = await loadScenario(file, {
-    set: { scaleDown: '1', 'nodes.api.count': String(count) },
+    set: { scaleDown: '1', warmUp, 'nodes.api.count': String(count) },
   });
   const timed = runProcedureHere(chooseTimes(scenario, models), models);
   if (scaleOf(timed)) throw new Error('expected the full size');
@@ -45,16 +45,13 @@ async function compare(index) {
   const file = `${FOLDER}/${index}.yaml`;
   writeFileSync(file, text);
   const run = foretell('run', file);
-  const [own, full] = [useOf(run.expectations), await fullUse(file, count)];
+  const fullUse = (nodes) => useAtFullSize(file, `${run.period.warmUp_s}s`, nodes);
+  const [own, full] = [useOf(run.expectations), await fullUse(count)];
   const { answer } = foretell('size', file, '--vary', 'nodes.api.count');
   const size = answer?.number;
   const [fewer, same, more] = size
-    ? [
-        await fullUse(file, Math.ceil(size / 1.1) - 1),
-        await fullUse(file, size),
-        await fullUse(file, Math.floor(size / 0.9)),
-      ]
-    : [undefined, undefined, await fullUse(file, 3 * count)];
+    ? [await fullUse(Math.ceil(size / 1.1) - 1), await fullUse(size), await fullUse(Math.floor(size / 0.9))]
+    : [undefined, undefined, await fullUse(3 * count)];
   return {
     index,
     name,
