@@ -109,23 +109,29 @@ export function sweptAxis(
 }
 
 /** The unit in the title of an axis: `lag (ms), log scale`, or `ms` alone. */
-const MILLISECONDS = /(?<=\()ms(?=\))|^ms\b/;
+const MILLISECONDS = / \(ms\)|^ms\b(, )?/;
 
-/** Labels an axis whose values are milliseconds in the unit that suits its range. */
+const labelIn = (name: string, ms: number) => `format(datum.value / ${ms}, ',.6~r') + ' ${name}'`;
+/** Each label has the unit that suits it, as in 300 µs, 30 ms and 3 s. */
+const SHORT_TIME_LABEL = `abs(datum.value) < 1 ? ${labelIn('µs', 0.001)} : abs(datum.value) < 1000 ? ${labelIn('ms', 1)} : ${labelIn('s', 1000)}`;
+
+/** Gives each label of an axis of milliseconds its unit, as in `30 ms`, and removes the unit from the title. */
 export function inTimeUnit(encoding: Spec): Spec {
-  const { domain, type } = encoding.scale as { domain: Span; type?: string };
+  const { domain = [0, 0], type } = encoding.scale as { domain?: Span; type?: string };
   const axis = encoding.axis as { title: string | null; values?: readonly number[]; tickCount?: number };
   // Ticks that are already placed must remain round numbers.
-  const fits = (ms: number) => ms === 1000 || (axis.values ?? []).every((tick) => (2 * tick) % ms === 0);
-  const unit = TIME_UNITS.find(
-    ({ ms, from }) => domain[1] >= from && fits(ms) && (type !== 'log' || ms === 1000),
+  const fits = (ms: number) => (axis.values ?? []).every((tick) => (2 * tick) % ms === 0);
+  const long = TIME_UNITS.find(
+    ({ ms, from }) => ms > 1000 && domain[1] >= from && fits(ms) && type !== 'log',
   );
-  if (unit === undefined) return encoding;
-  const values = axis.values ?? timeTicks(domain, unit, axis.tickCount ?? 5);
-  const title = axis.title?.replace(MILLISECONDS, unit.name) ?? null;
   return {
     ...encoding,
-    axis: { ...axis, title, values, labelExpr: `format(datum.value / ${unit.ms}, ',.6~r')` },
+    axis: {
+      ...axis,
+      title: axis.title?.replace(MILLISECONDS, '') || null,
+      ...(long && { values: axis.values ?? timeTicks(domain, long, axis.tickCount ?? 5) }),
+      labelExpr: `datum.value === 0 ? '0' : ${long ? labelIn(long.name, long.ms) : SHORT_TIME_LABEL}`,
+    },
   };
 }
 
@@ -134,9 +140,7 @@ const roundStep = (step: number): number => logTicks(0.7 * step, 0.7 * step).at(
 
 /** Applies {@link inTimeUnit} to the axis of a metric whose title states milliseconds. */
 export const withReadableTimes = (encoding: Spec): Spec =>
-  MILLISECONDS.test(String((encoding.axis as Spec).title)) && 'domain' in (encoding.scale as Spec)
-    ? inTimeUnit(encoding)
-    : encoding;
+  MILLISECONDS.test(String((encoding.axis as Spec).title)) ? inTimeUnit(encoding) : encoding;
 
 /** Whether the values span so much that a linear scale would flatten most of them. */
 export function spreadsWidely(values: readonly number[]): boolean {
@@ -174,13 +178,13 @@ export const metricsUpTo = (highest: number, title: string | null, room = 1.04):
   axis: { title, tickCount: 5 },
 });
 
-/** A linear axis over `domain` whose title has the unit. Long durations are labelled in larger units, and ratios in percent. */
+/** A linear axis over `domain`. The labels of durations have units, and those of ratios are in percent. */
 export function unitAxis(domain: Span, name: string | null, unit: string, pixels: number): Spec {
   const encoding = {
     type: 'quantitative',
     scale: { domain: [...domain], nice: false, zero: false },
     axis: {
-      title: name && `${name}${unit === 'ms' ? ' (ms)' : ''}`,
+      title: name,
       tickCount: Math.min(5, Math.max(2, Math.round(pixels / 40))),
       ...(unit === 'ratio' ? { format: '.4~%' } : { labelExpr: "format(datum.value, ',.6~r')" }),
     },
@@ -188,14 +192,13 @@ export function unitAxis(domain: Span, name: string | null, unit: string, pixels
   return unit === 'ms' ? inTimeUnit(encoding) : encoding;
 }
 
-/** Like {@link unitAxis}, but the unit follows each label, because the axis has no title. */
+/** Like {@link unitAxis}, but a rate also has its unit in each label, because the axis has no title. */
 export function labelledAxis(domain: Span, unit: string, pixels: number): Spec {
   const encoding = unitAxis(domain, null, unit, pixels);
   const axis = encoding.axis as Spec;
-  const suffix = unit === 'ms' ? ` ${timeUnitOf(domain[1])?.name ?? 'ms'}` : unit === '1/s' ? '/s' : '';
-  return suffix === ''
-    ? encoding
-    : { ...encoding, axis: { ...axis, labelExpr: `${axis.labelExpr} + '${suffix}'` } };
+  return unit === '1/s'
+    ? { ...encoding, axis: { ...axis, labelExpr: `${axis.labelExpr} + '/s'` } }
+    : encoding;
 }
 
 /** An axis for shares from 0 to 1. */

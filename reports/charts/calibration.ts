@@ -78,7 +78,7 @@ function spec(result: CalibrationResult): Spec {
     y: inTimeUnit(
       valueScale(
         rows.flatMap(({ measured, value }) => [measured, value ?? measured]),
-        'latency (ms)',
+        'latency',
         true,
       ),
     ),

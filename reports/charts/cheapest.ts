@@ -68,8 +68,10 @@ function panel(result: CheapestResult): Spec {
     nextCheaper: null,
   };
   const markers = [
-    ...(answer ? [{ x: answer.cost, label: 'answer' }] : []),
-    ...(designs.some(({ cost }) => cost >= budget) ? [{ x: budget, label: 'budget' }] : []),
+    ...(answer ? [{ x: answer.cost, label: `answer: ${quantity(answer.cost, costUnit)}` }] : []),
+    ...(designs.some(({ cost }) => cost >= budget)
+      ? [{ x: budget, label: `budget: ${quantity(budget, costUnit)}` }]
+      : []),
   ];
   return scatterPanel(search, metricName(result), markers, HEIGHT);
 }

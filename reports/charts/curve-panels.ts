@@ -13,7 +13,7 @@ import { INK, LEVELS, OKABE_ITO, SERIES } from './theme.js';
 import { isUnbounded } from './unmeasured.js';
 
 /** What the panels of one chart share. */
-export type Shared = Pick<MetricPanel, 'xs' | 'x' | 'markers' | 'legend' | 'isScattered'>;
+export type Shared = Pick<MetricPanel, 'xs' | 'x' | 'markers' | 'shaded' | 'legend' | 'isScattered'>;
 
 export const HALF = { width: 272, height: 105 };
 const THIRD = { width: 160, height: 110 };
@@ -44,10 +44,9 @@ export function curvePanels(result: Search & Pick<LimitResult, 'hasTimedFaults'>
     const rows = lines.flatMap(({ name, at }) =>
       curve.map((point): PanelRow => {
         const { value = null, ciLow, ciHigh, missing } = at(point) ?? {};
-        // A logarithmic scale has no place for an interval that reaches 0.
         const row = panelRow(name, point.number, {
           value,
-          ciLow: ciLow || value,
+          ciLow: ciLow ?? value,
           ciHigh: ciHigh ?? value,
           unit,
         });

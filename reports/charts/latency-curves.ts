@@ -15,16 +15,22 @@ export type LatencyRow = Row & {
   readonly latency_ms: number;
 };
 
+export type CurveBound = BoundedSeries & { readonly quantile: number };
+
 export interface Curve {
   readonly name: string;
   readonly color: string;
-  /** The measured points, sorted by quantile. Only a single curve has confidence intervals, because they would overlap. */
+  /** The measured points, sorted by quantile, with their confidence intervals. */
   readonly rows: readonly LatencyRow[];
   /** If the curve ends because the higher percentiles fall on failed requests, this sentence says so. */
   readonly ending: string | false;
-  /** The whole-run bounds on percentiles of this curve's operations. */
-  readonly bounds: readonly (BoundedSeries & { readonly quantile: number })[];
+  /** The bounds on percentiles of this curve's operations. */
+  readonly bounds: readonly CurveBound[];
 }
+
+/** Whether a bound covers the same operations as its curve, and not only those of a window or of the faults. */
+export const isOfCurve = ({ series }: BoundedSeries): boolean =>
+  series.during === 'always' && !series.isWindowed;
 
 /**
  * Selects the curves to draw, those with the most important bounds first. `left` counts the omitted curves. The curve of
@@ -34,15 +40,14 @@ export function latencyCurves(data: ReportData): { curves: readonly Curve[]; lef
   // Quantiles 0 and 1 (the minimum and maximum) cannot be drawn on the logarithmic axes of these charts.
   const all = data.latencyPercentiles.filter(({ quantile }) => quantile > 0 && quantile < 1);
   const groups = Map.groupBy(all, ({ client, operation }) => populationOf({ of: client, operation }));
-  const bounds = boundsOn(
-    data,
-    ({ during, measuredAt }) => during === 'always' && measuredAt !== 'wait',
-  ).flatMap((bound) =>
+  const bounds = boundsOn(data, ({ measuredAt }) => measuredAt !== 'wait').flatMap((bound) =>
     bound.series.statistic.kind === 'quantile'
       ? [{ ...bound, quantile: bound.series.statistic.quantile }]
       : [],
   );
-  const bounded = bounds.map(({ series }) => populationOf(series)).filter((name) => groups.has(name));
+  const bounded = [...bounds.filter(isOfCurve), ...bounds]
+    .map(({ series }) => populationOf(series))
+    .filter((name) => groups.has(name));
   const partsOf = (client: string) =>
     new Set(all.filter((row) => row.client === client && row.operation !== 'all').map((row) => row.operation))
       .size;
@@ -56,6 +61,7 @@ export function latencyCurves(data: ReportData): { curves: readonly Curve[]; lef
   const curves = shortNames(drawn, 26).map((series, i): Curve => {
     const sorted = groups.get(drawn[i]!)!.toSorted((a, b) => a.quantile - b.quantile);
     const open = sorted.find(({ missing }) => missing !== undefined);
+    const own = bounds.filter((bound) => populationOf(bound.series) === drawn[i]);
     const rows = sorted
       .filter(({ missing }) => missing === undefined)
       .slice(-POINTS_MAX)
@@ -64,17 +70,30 @@ export function latencyCurves(data: ReportData): { curves: readonly Curve[]; lef
         quantile,
         latency_ms,
         theory,
-        ...(drawn.length === 1 && { low, high }),
+        low,
+        high,
       }));
     return {
       name: series,
       color: SERIES[i]!,
-      rows,
+      rows: extended(rows, own.filter(isOfCurve)),
       ending:
         open !== undefined &&
         `The curve of ${series} ends early, because over ${quantity(1 - open.quantile, 'ratio')} of its requests fail.`,
-      bounds: bounds.filter((bound) => populationOf(bound.series) === drawn[i]),
+      bounds: own,
     };
   });
   return { curves, left: names.length - drawn.length };
+}
+
+/** A result prints the value of a bounded percentile even if it withholds those around it, so the curve goes on to it. */
+function extended(rows: readonly LatencyRow[], bounds: readonly CurveBound[]): LatencyRow[] {
+  const all = [...rows];
+  for (const { quantile, metric } of bounds.toSorted((a, b) => a.quantile - b.quantile)) {
+    const last = all.at(-1)!;
+    const { value, ciLow: low, ciHigh: high, isLowerBound } = metric;
+    if (value !== null && !isLowerBound && quantile > last.quantile && value >= last.latency_ms)
+      all.push({ series: last.series, quantile, latency_ms: value, theory: null, low, high });
+  }
+  return all;
 }

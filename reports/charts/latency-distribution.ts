@@ -4,7 +4,7 @@ import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { highest, inTimeUnit, logTicks, metricsUpTo, shareAxis, spreadsWidely, tidy } from './axes.js';
 import { notDrawn, runFrame, sentences } from './frame.js';
-import { latencyCurves } from './latency-curves.js';
+import { isOfCurve, latencyCurves } from './latency-curves.js';
 import { lineLabels, widthBefore } from './line-labels.js';
 import { curves as curveLayers, group, marksLegend, metricsIn } from './marks.js';
 import { brief, short } from './text.js';
@@ -45,7 +45,7 @@ function finding(data: ReportData): string {
 function spec(data: ReportData): Spec {
   const { curves, left } = latencyCurves(data);
   const rows = curves.flatMap((curve) => curve.rows);
-  const bounds = curves.flatMap((curve) => curve.bounds);
+  const bounds = curves.flatMap((curve) => curve.bounds).filter(isOfCurve);
   const x = latencyAxis([...metricsIn(rows, 'latency_ms'), ...bounds.map(({ metric }) => metric.bound)]);
   const y = { ...shareAxis('share of requests that succeed'), field: 'quantile' };
   const named = curves.length > 1 ? curves : [];
@@ -90,7 +90,7 @@ function latencyAxis(values: readonly number[]): Spec {
   const latencies = values.filter((latency) => latency > 0);
   const high = highest(latencies);
   if (!spreadsWidely(latencies)) {
-    const { axis, ...scale } = metricsUpTo(high, 'latency (ms)');
+    const { axis, ...scale } = metricsUpTo(high, 'latency');
     return inTimeUnit({ ...scale, axis: { ...(axis as Spec), tickCount: 8 } });
   }
   const low = latencies.reduce((a, b) => Math.min(a, b));
@@ -99,6 +99,6 @@ function latencyAxis(values: readonly number[]): Spec {
   return inTimeUnit({
     type: 'quantitative',
     scale: { type: 'log', domain: [...domain], nice: false, clamp: true },
-    axis: { title: 'latency (ms), log scale', values: ticks, format: ',.12~g', labelOverlap: 'greedy' },
+    axis: { title: 'latency, log scale', values: ticks, format: ',.12~g', labelOverlap: 'greedy' },
   });
 }

@@ -1,20 +1,20 @@
-/** Charts latency by percentile, on a logarithmic axis on which p90, p99 and p99.9 are evenly spaced. */
+/** Charts latency by percentile as HdrHistogram does, on a logarithmic axis on which p90, p99 and p99.9 are evenly spaced. */
 
-import type { Chart, Span, Spec } from '../../src/analysis/results/chart.js';
+import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
-import { log } from '../../src/kernel/math.js';
 import { highest, inTimeUnit, spreadsWidely, tidy, unitAxis, valueScale } from './axes.js';
 import { notDrawn, runFrame, sentences } from './frame.js';
-import { type Curve, latencyCurves } from './latency-curves.js';
+import { type Curve, isOfCurve, latencyCurves } from './latency-curves.js';
 import { lineLabels, widthBefore } from './line-labels.js';
-import { curves as curveLayers, group, marksLegend, metricsIn } from './marks.js';
+import { curves as curveLayers, marksLegend, metricsIn } from './marks.js';
+import { percentileBounds } from './percentile-bounds.js';
+import { pixelOn } from './pixels.js';
 import { brief, quantileName } from './text.js';
-import { FAILING, INK } from './theme.js';
 import { verdictTitle } from './verdicts.js';
 
 const HEIGHT = 270;
 /** The values of `oneIn` at p50, p90, p99, … */
-const NINES = [2, 10, 100, 1000, 10_000, 100_000];
+const NINES = [2, 10, 100, 1000, 10_000, 100_000, 1_000_000];
 
 export const latencyPercentiles: Chart = {
   name: 'latency-percentiles',
@@ -28,10 +28,16 @@ export const latencyPercentiles: Chart = {
         'Dashed',
         'Shaded',
       ),
+      'A curve ends where the runs have too few operations, and its last part may have too few for an interval.',
+      latencyCurves(data).curves.some(({ bounds }) => bounds.length > 0) &&
+        'A thick dash is a bound, and the dot at its percentile is the value in the result. A hollow dot covers only a part of the run.',
     ),
   needs: 'successful operations',
   applies: (data) => latencyCurves(data).curves.some(({ rows }) => rows.length > 1),
-  proves: (data) => latencyCurves(data).curves.flatMap(({ bounds }) => bounds)[0]?.text,
+  proves: (data) =>
+    latencyCurves(data)
+      .curves.flatMap(({ bounds }) => bounds)
+      .find(isOfCurve)?.text,
   spec,
 };
 
@@ -48,59 +54,39 @@ function spec(data: ReportData): Spec {
   const { curves: whole, left } = latencyCurves(data);
   const curves = whole.map(fromMedian);
   const rows = curves.flatMap((curve) => curve.rows);
-  const bounds = curves.flatMap((curve) => curve.bounds.map((bound) => ({ ...bound, curve })));
-  const values = [...metricsIn(rows, 'latency_ms'), ...bounds.map(({ metric }) => 1.15 * metric.bound)];
-  const isLog = spreadsWidely(values);
-  const y = isLog
-    ? inTimeUnit(valueScale(values, 'latency (ms)'))
+  const bounds = curves.flatMap((curve) => curve.bounds);
+  const values = [
+    ...metricsIn(rows, 'latency_ms'),
+    ...bounds.flatMap(({ metric }) => [1.15 * metric.bound, metric.ciHigh ?? metric.value ?? metric.bound]),
+  ];
+  const y = spreadsWidely(values)
+    ? inTimeUnit(valueScale(values, 'latency'))
     : unitAxis([0, tidy(1.05 * highest(values), 3) || 1], 'latency', 'ms', HEIGHT);
-  const [low, high] = ((y.scale as Spec).domain as unknown as Span).map((end) => (isLog ? log(end) : end));
-  const top = (value: number) =>
-    (HEIGHT * (high! - (isLog ? log(Math.max(value, 1e-9)) : value))) / (high! - low!);
   const x = nines([...rows, ...bounds].map(({ quantile }) => oneIn(quantile)));
   const named = curves.length > 1 ? curves : [];
   const width = widthBefore(named.map(({ name }) => name));
+  const lines = curves.map((curve) => ({
+    ...curve,
+    rows: curve.rows.map((row) => ({ ...row, one_in: oneIn(row.quantile) })),
+    bounds: curve.bounds.map((bound) => ({ ...bound, one_in: oneIn(bound.quantile) })),
+  }));
+  const ends = named.map(({ name, color, rows: own }) => ({
+    name,
+    color,
+    y: HEIGHT - pixelOn(y, own.at(-1)!.latency_ms, HEIGHT),
+  }));
   const layer = [
-    ...curves.flatMap(({ rows: own, color }) =>
-      curveLayers(
-        own.map((row) => ({ ...row, one_in: oneIn(row.quantile) })),
-        { x, y, color: { value: color } },
-        { statistic: 'latency_ms' },
-      ),
+    ...lines.flatMap(({ rows: own, color }) =>
+      curveLayers(own, { x, y, color: { value: color } }, { statistic: 'latency_ms' }),
     ),
-    ...bounds.flatMap(({ quantile, metric, verdict, curve }) => {
-      const label = `${curves.length > 1 ? `${curve.name}: ` : ''}bound ${brief(metric.bound, 'ms')}`;
-      const text = {
-        type: 'text',
-        text: label,
-        ...(quantile > 0.9 ? { align: 'right', dx: 15 } : { align: 'left', dx: -2 }),
-        dy: verdict === 'fail' ? 13 : -11,
-      };
-      return group([{ one_in: oneIn(quantile), bound: metric.bound }], { x, y: { ...y, field: 'bound' } }, [
-        {
-          mark: {
-            type: 'tick',
-            orient: 'horizontal',
-            size: 30,
-            thickness: 3,
-            opacity: 1,
-            color: curves.length > 1 ? curve.color : INK.text,
-          },
-        },
-        { mark: { ...text, style: 'halo' } },
-        { mark: { ...text, color: verdict === 'fail' ? FAILING : INK.text } },
-      ]);
-    }),
-    ...lineLabels(
-      named.map(({ name, color, rows: own }) => ({ name, color, y: top(own.at(-1)!.latency_ms) })),
-      width,
-      HEIGHT,
-    ),
+    ...percentileBounds(lines, { x, y, width, height: HEIGHT }),
+    ...lineLabels(ends, width, HEIGHT),
   ];
+  const lead = bounds.find(isOfCurve);
   return runFrame(
     data,
     {
-      title: bounds[0] === undefined ? finding(curves) : verdictTitle(bounds[0]),
+      title: lead === undefined ? finding(curves) : verdictTitle(lead),
       notes: curves.slice(1).map(({ ending }) => ending),
       subtitle: [
         curves[0]!.ending,
@@ -124,19 +110,21 @@ export function nines(values: readonly number[]): Spec {
       title: 'percentile',
       values: all.length > 5 && usual.length > 1 ? usual : all,
       // Hides the rounding error of the reciprocal.
-      labelExpr: "'p' + format(100 - 100 / datum.value, '.3~f')",
+      labelExpr: "'p' + format(100 - 100 / datum.value, '.6~f')",
       labelFlush: false,
       labelOverlap: 'greedy',
     },
   };
 }
 
-/** Compares the median with the tail of the slowest curve: `Latency of app.write rises from 2 ms at p50 to 8 ms at p99`. */
+/** Compares the median with the tail of the slowest curve, preferring those with bounds: `Latency of app is 2 ms at p50 and 8 ms at p99`. */
 function finding(curves: readonly Curve[]): string {
   const tail = ({ rows }: Curve) => rows.findLast(({ quantile }) => quantile <= 0.99) ?? rows[0]!;
-  const slowest = curves
-    .filter(({ rows }) => rows.length > 1)
-    .reduce((a, b) => (tail(b).latency_ms > tail(a).latency_ms ? b : a));
+  const long = curves.filter(({ rows }) => rows.length > 1);
+  const bounded = long.filter(({ bounds }) => bounds.length > 0);
+  const slowest = (bounded.length > 0 ? bounded : long).reduce((a, b) =>
+    tail(b).latency_ms > tail(a).latency_ms ? b : a,
+  );
   const median = slowest.rows.find(({ quantile }) => quantile === 0.5) ?? slowest.rows[0]!;
   const points = [...new Set([median, tail(slowest)])].map(
     ({ latency_ms, quantile }) => `${brief(latency_ms, 'ms')} at ${quantileName(quantile)}`,

@@ -6,9 +6,9 @@ import type { SizingStep } from '../../src/analysis/results/sweep.js';
 import { isBracketed } from '../../src/analysis/results/sweep.js';
 import { isBottleneck } from '../advice-text.js';
 import { otherAnswerText, searchInputsText } from '../measured-inputs-text.js';
+import { crossingText, loadText } from './search-text.js';
 import {
   bottleneckTexts,
-  crossingText,
   distantFailureOf,
   lastSteps,
   nextCheaperText,
@@ -18,11 +18,7 @@ import {
   stoppedText,
 } from './sizing.js';
 import { stepText } from './step-text.js';
-import { counted, number } from './text.js';
-
-/** Formats a load, such as `700/s` or `40 clients`. */
-export const loadText = ({ load }: LimitResult, value: number): string =>
-  load?.unit === 'count' ? counted(Math.round(value), 'client') : `${number(value)}/s`;
+import { counted } from './text.js';
 
 /** Formats a duration, such as `30 s` or `12.5 min`. */
 export const timeText = (seconds: number): string => formatDuration(seconds * 1e9).replace(/\.0+ /, ' ');
@@ -125,15 +121,19 @@ export function undecidedText(result: LimitResult): string | undefined {
   return `Bottleneck: It is not determined, because the loads just above ${loadText(result, answer.number)} are inconclusive`;
 }
 
-/** The observation that takes the place of a bottleneck if reruns have confirmed none. */
-export function busiestText({ bottleneck, resources }: LimitResult): string | undefined {
+/**
+ * The observation that takes the place of a bottleneck if reruns have confirmed none.
+ *
+ * @param label the words before the colon
+ */
+export function busiestText({ bottleneck, resources }: LimitResult, label = 'Busiest'): string | undefined {
   // A queue without servers does no work. It fills because the resource that drains it is busy.
   const first = resources.find(({ size }) => size !== null);
   if (first === undefined || (bottleneck && isBottleneck(bottleneck))) return undefined;
   const { resource, group, node = group, utilisation } = first;
   const queue = resources[0]!;
   const backlog = queue === first ? '' : `. Beyond the limit, work backs up at ${resourceName(queue)}`;
-  return `Busiest: ${resource} of ${node}, at ${formatRatio(utilisation)} utilisation${backlog}`;
+  return `${label}: ${resource} of ${node}, at ${formatRatio(utilisation)} utilisation${backlog}`;
 }
 
 export function needsText(result: LimitResult): string | undefined {

@@ -11,6 +11,7 @@ import { busiestText, detailTexts, limitFinding, resourceName } from './limit-te
 import { group } from './marks.js';
 import { atPixels, pixelOn, textsAt } from './pixels.js';
 import { searchPanels } from './search-panel.js';
+import { loadText } from './search-text.js';
 import { bottleneckTexts, lastSteps, metricName, sizing, sizingHeadline, sloText } from './sizing.js';
 import { collapseOf, outcomeText, stabilityFinding, triggerName } from './stability-text.js';
 import { INK, OKABE_ITO, WIDTH } from './theme.js';
@@ -41,7 +42,8 @@ export const limit: Chart<LimitResult> = {
 function spec(result: LimitResult): Spec {
   const lead = collapseOf(result)
     ? stabilityFinding(result)
-    : (bottleneckTexts(result)[0] ?? busiestText(result));
+    : (bottleneckTexts(result)[0] ?? busiestText(result, `Busiest${atAnswer(result)}`));
+  const isBusiestLead = !collapseOf(result) && bottleneckTexts(result).length === 0;
   const below = [...trialPanels(result), ...(result.curve?.length ? [] : resourcePanel(result))];
   const search = searchPanels(
     result,
@@ -56,11 +58,17 @@ function spec(result: LimitResult): Spec {
       subtitle: [lead !== undefined && `${lead}.`],
       notes: [stabilityFinding(result) ?? [], ...detailTexts(result)]
         .flat()
-        .flatMap((text) => (text === lead ? [] : [`${text}.`])),
+        .flatMap((text) =>
+          text === lead || (isBusiestLead && text === busiestText(result)) ? [] : [`${text}.`],
+        ),
     },
     stacked([...search, ...(below.length > 0 ? [{ hconcat: below, spacing: GAP }] : [])]),
   );
 }
+
+/** Utilisations are those at the highest load that passes, which can be far below the estimate of the limit. */
+const atAnswer = (result: LimitResult): string =>
+  result.answer && result.parameter.path === 'load' ? ` at ${loadText(result, result.answer.number)}` : '';
 
 /** The confirmed bottleneck comes first, because it need not be the busiest resource. */
 function resourcePanel(result: LimitResult): Spec[] {
@@ -101,7 +109,7 @@ function resourcePanel(result: LimitResult): Spec[] {
     ),
   ];
   const title = {
-    text: 'Utilisation at the limit',
+    text: `Utilisation${atAnswer(result)}`,
     subtitle: `${hasTimedFaults ? 'peak' : 'mean'}${confirmed.length > 0 ? '; red: bottleneck' : ''}`,
     subtitlePadding: 3,
   };

@@ -5,9 +5,9 @@ import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import { highest, logTicks } from './axes.js';
 import { frame } from './frame.js';
-import { loadText } from './limit-text.js';
 import { group } from './marks.js';
 import { atPixels, outlinedTextsAt, pixelOn, textsAt } from './pixels.js';
+import { loadText } from './search-text.js';
 import { marginText, shedText, triggerName } from './stability-text.js';
 import { INK, OKABE_ITO, SERIES, WIDTH } from './theme.js';
 

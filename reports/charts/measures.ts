@@ -156,7 +156,7 @@ function logAxis(values: readonly number[], measure: string, unit: string): Spec
     type: 'quantitative',
     scale: { type: 'log', domain: [low, high], nice: false, clamp: true },
     axis: {
-      title: `${measure}${unit === 'ms' ? ' (ms)' : ''}, log scale`,
+      title: `${measure}, log scale`,
       values: logTicks(low, high).filter((tick) => tick >= low && tick <= high),
       format: ',.12~g',
     },

@@ -10,7 +10,7 @@ import { byName } from './frame.js';
 import { curves, dots, group, metricsIn, type Row } from './marks.js';
 import { type Labelled, type Plot, panelLabels } from './panel-labels.js';
 import { dodged, outlinedTextsAt, pixelOn } from './pixels.js';
-import { LABEL_SIZE, SERIES, textWidth, WIDTH, widestOf } from './theme.js';
+import { LABEL_SIZE, OKABE_ITO, SERIES, textWidth, WIDTH, widestOf } from './theme.js';
 import { bandLabelBoxes, type Place, unmeasuredBands } from './unmeasured.js';
 
 export type PanelRow = Row & {
@@ -74,6 +74,8 @@ export interface MetricPanel extends Labelled {
   readonly xs: readonly number[];
   /** The axis of these values. */
   readonly x: Spec;
+  /** A range of these values to shade: the interval of a search's answer. */
+  readonly shaded?: Span | undefined;
   /** Values outside this range are off the scale. */
   readonly range?: Span;
   /** The series whose missing values are shaded and explained. */
@@ -126,6 +128,11 @@ export function metricPanel(given: MetricPanel): Spec {
   const hollow = rows.filter((row) => row.hollow === true && row.value !== null);
   const layer = [
     ...unmeasuredBands(places, x, width, height),
+    ...group(
+      panel.shaded ? [{ x: panel.shaded[0], until: panel.shaded[1] }] : [],
+      { x, x2: { field: 'until' } },
+      [{ mark: { type: 'rect', color: OKABE_ITO.sky, opacity: 0.18, stroke: null } }],
+    ),
     ...group(panel.markers ?? [], { x }, [{ mark: { type: 'rule', style: 'helper' } }]),
     // Use dots if there is only one x value, because a line would be invisible.
     ...(xs.length === 1 || panel.isScattered
@@ -163,7 +170,10 @@ function withinRange(panel: MetricPanel): MetricPanel {
 function verticalAxis({ rows, limits = [], markers = [], title, log, isShare, height }: MetricPanel): Spec {
   const metrics = [...metricsIn(rows), ...limits.map(({ y }) => y)];
   const most = highest(metrics);
-  if ((log ?? spreadsWidely(metrics)) && most > 0) return valueScale(metrics, title, true);
+  // An interval that reaches 0 runs off the lower edge of a logarithmic scale.
+  const placed = metricsIn(rows.map((row) => ({ ...row, low: row.low || null })));
+  if ((log ?? spreadsWidely(metrics)) && most > 0)
+    return valueScale([...placed, ...limits.map(({ y }) => y)], title, true);
   // The room at the top, in pixels, is for the labels of markers and bounds.
   const room = markers.some(({ label }) => label) ? 45 : limits.length > 0 ? 20 : 10;
   const isCapped = isShare && most <= 100;

@@ -5,11 +5,13 @@
 
 import type { Chart, Span, Spec } from '../../src/analysis/results/chart.js';
 import type { OperationRow, ReportData } from '../../src/analysis/results/result.js';
+import { greatest } from '../../src/kernel/collect.js';
+import { highest } from './axes.js';
 import { timePanel } from './fault-bands.js';
 import { byName, type Remarks, runFrame } from './frame.js';
 import { type LaneRow, laneBar, laneEncoding } from './lanes.js';
 import { group } from './marks.js';
-import { counted, operationText, processName, seconds, short, shortNames } from './text.js';
+import { counted, endingOf, operationText, processName, seconds, short, shortNames } from './text.js';
 import { FAILING, INK, OUTCOMES, WIDTH, widthBeside } from './theme.js';
 
 const BARS_MAX = 400;
@@ -36,11 +38,12 @@ function spec(data: ReportData): Spec {
   const shown = failing.slice(0, FAILING_MAX);
   const span = operationSpan(data);
   const inside = within(all, span);
-  const processes = [...new Set(inside.map(processName))];
-  const lanes = processes.slice(0, LANES_MAX).sort(byNumber);
-  const drawn = thinned(inside.filter((row) => lanes.includes(processName(row))));
-  const counts = KINDS.map((kind) => `${inside.filter((row) => kindOf(row) === kind).length} ${kind}`)
-    .filter((text) => text !== '0 no')
+  const laneOf = lanesOf(inside);
+  const lanes = [...new Set(laneOf.values())].sort(byNumber);
+  const processes = new Set(inside.map(processName)).size;
+  const drawn = thinned(inside.filter((row) => laneOf.has(processName(row))));
+  const counts = KINDS.map((kind) => `${inside.filter((row) => endingOf(row) === kind).length} ${kind}`)
+    .filter((text) => text !== '0 no' && text !== '0 fallback')
     .join(', ');
   const period = `${seconds(span[0])} to ${seconds(span[1])}`;
   const panel = (names: readonly string[], height: number, layers: readonly Spec[]) =>
@@ -57,29 +60,59 @@ function spec(data: ReportData): Spec {
     const body = panel(names, shown.length * 30, failingRows(shown, names, span, outcomeColors(shown)));
     return runFrame(data, { title, subtitle, notes: [outcomes], span, oneRun: true }, body);
   }
-  const unsuccessful = inside.filter(({ outcome }) => outcome !== 'ok').length;
   return runFrame(
     data,
     {
-      title: `${unsuccessful || 'None'} of ${counted(inside.length, sampled ? 'sampled operation' : 'operation')} from ${period} ${unsuccessful > 1 ? 'fail' : 'fails'} or time${unsuccessful > 1 ? '' : 's'} out`,
+      title: findingOf(inside, sampled, period),
       subtitle: [
-        lanes.length < processes.length &&
-          `${lanes.length} of ${processes.length} client processes are shown.`,
+        laneOf.size < processes && `${laneOf.size} of ${processes} client processes are shown.`,
         drawn.length < inside.length &&
-          lanes.length === processes.length &&
+          laneOf.size === processes &&
           `${drawn.length} of the operations are drawn.`,
+        lanes.length < laneOf.size && 'A lane that ends in … goes on with later processes.',
       ],
       notes: [outcomes],
       span,
       oneRun: true,
     },
-    panel(lanes, Math.max(48, lanes.length * 16), laneRows(drawn, lanes, span, outcomeColors(drawn))),
+    panel(lanes, Math.max(48, lanes.length * 16), laneRows(drawn, laneOf, lanes, span)),
   );
 }
 
-const KINDS = ['ok', 'no', 'fail', 'info'] as const;
-/** The outcome for the client; `no` is a valid negative result, such as a failed compare-and-set. */
-const kindOf = ({ outcome, no }: OperationRow): (typeof KINDS)[number] => (no === true ? 'no' : outcome);
+const KINDS = ['ok', 'no', 'fallback', 'fail', 'info'] as const;
+
+/** Counts failures as the metric `errors` does. */
+function findingOf(rows: readonly OperationRow[], sampled: boolean, period: string): string {
+  const count = (...kinds: readonly string[]) => rows.filter((row) => kinds.includes(endingOf(row))).length;
+  const failed = count('fail', 'info');
+  const fallbacks = count('fallback');
+  const all = counted(rows.length, sampled ? 'sampled operation' : 'operation');
+  const rest =
+    fallbacks > 0 ? `, and ${fallbacks} ${fallbacks > 1 ? 'get' : 'gets'} a fallback response` : '';
+  return `${failed || 'None'} of ${all} from ${period} ${failed > 1 ? 'fail or time' : 'fails or times'} out${rest}`;
+}
+
+/**
+ * The lane of each process that is drawn. A process ends with an operation of unknown effect. If there are too many
+ * processes, later ones therefore take over the lanes of those that have ended, so that the clients do not seem idle.
+ */
+function lanesOf(rows: readonly OperationRow[]): Map<string, string> {
+  const lanes: { processes: string[]; client: string; free_s: number }[] = [];
+  for (const [name, own] of Map.groupBy(rows, processName)) {
+    const { client, from_s } = own[0]!;
+    if (lanes.length < LANES_MAX) lanes.push({ processes: [], client, free_s: -Infinity });
+    const fits = lanes.filter((each) => each.client === client && each.free_s <= from_s);
+    const lane = greatest(fits, ({ free_s }) => Math.min(-free_s, Number.MAX_VALUE));
+    if (lane === undefined) continue;
+    lane.processes.push(name);
+    lane.free_s = highest(own.map(({ to_s }) => to_s));
+  }
+  return new Map(
+    lanes.flatMap(({ processes }) =>
+      processes.map((name) => [name, `${processes[0]}${processes.length > 1 ? ' …' : ''}`] as const),
+    ),
+  );
+}
 
 /** An evenly spaced selection of the operations. */
 function thinned(rows: readonly OperationRow[]): OperationRow[] {
@@ -124,7 +157,7 @@ function within(rows: readonly OperationRow[], [from, to]: Span): OperationRow[]
 
 /** Compares names numerically: `app/2` before `app/10`. */
 function byNumber(a: string, b: string): number {
-  const [left, right] = [a, b].map((name) => /^(.*?)(\d*)$/s.exec(name)!);
+  const [left, right] = [a, b].map((name) => /^(.*?)(\d*)(?: …)?$/s.exec(name)!);
   const order =
     (left![1]! < right![1]! ? -1 : left![1]! > right![1]! ? 1 : 0) || Number(left![2]) - Number(right![2]);
   return order || (a < b ? -1 : a > b ? 1 : 0);
@@ -140,7 +173,7 @@ function bar(row: OperationRow, lane: string, [from, to]: Span): Bar {
     lane,
     from_s: Math.max(from, row.from_s),
     to_s: Math.min(to, row.to_s),
-    outcome: OUTCOMES[kindOf(row)].label,
+    outcome: OUTCOMES[endingOf(row)].label,
     failing: row.failing,
     what: `${processName(row)}: ${operationText(row)}${why}, ${time}${by}`,
   };
@@ -170,18 +203,23 @@ function failingRows(
 /** Minimum height of a bar, so that its colour is visible. */
 const THINNEST_PX = 3;
 
-function laneRows(rows: readonly OperationRow[], lanes: readonly string[], span: Span, color: Spec): Spec[] {
+function laneRows(
+  rows: readonly OperationRow[],
+  laneOf: ReadonlyMap<string, string>,
+  lanes: readonly string[],
+  span: Span,
+): Spec[] {
   const thinnest = ((span[1] - span[0]) * THINNEST_PX) / WIDTH;
   const values = rows.map((row): Bar => {
-    const it = bar(row, processName(row), span);
+    const it = bar(row, laneOf.get(processName(row))!, span);
     return { ...it, to_s: Math.max(it.to_s, Math.min(span[1], it.from_s + thinnest)) };
   });
-  return bars(values, laneEncoding(span, lanes, null), 11, color);
+  return bars(values, laneEncoding(span, lanes, null), 11, outcomeColors(rows));
 }
 
 /** The colours of the outcomes that occur. */
 function outcomeColors(rows: readonly OperationRow[]): Spec {
-  const kinds = KINDS.filter((kind) => rows.some((row) => kindOf(row) === kind)).map(
+  const kinds = KINDS.filter((kind) => rows.some((row) => endingOf(row) === kind)).map(
     (kind) => OUTCOMES[kind],
   );
   return byName(

@@ -82,7 +82,7 @@ const capacity: Chart<OptionsResult> = {
       scale: { domain: [0, tidy(1.04 * highest([stated, ...loads]))], nice: false },
       axis: { title: unit === 'count' ? 'clients' : 'load (per s)', tickCount: 7 },
     };
-    const { y, width, layer } = panelOf(lines, x, `${quantileName(latency.quantile)} latency (ms)`);
+    const { y, width, layer } = panelOf(lines, x, `${quantileName(latency.quantile)} latency`);
     const planned = {
       type: 'text',
       text: `planned: ${loadText(limit!, stated)}`,
@@ -129,7 +129,7 @@ const tail: Chart<OptionsResult> = {
     const lines = drawnOf(result, tailRows);
     const { latency } = lines[0]!;
     const x = nines(lines.flatMap(({ rows }) => rows.map(({ one_in }) => one_in as number)));
-    const { y, width, layer } = panelOf(lines, x, 'latency (ms)');
+    const { y, width, layer } = panelOf(lines, x, 'latency');
     return frame(
       result,
       {

@@ -43,18 +43,8 @@ export function panelLabels(
   const points = rows.flatMap((row) =>
     row.value === null ? [] : { row, x: pixelOn(x, row.x, width), y: levelOf(row.value) },
   );
-  const ofMarkers = markers
-    .toSorted((a, b) => a.x - b.x)
-    .flatMap(({ x: value, label }, i) => {
-      if (label === undefined) return [];
-      const length = textWidth(label, LABEL_SIZE);
-      const line = pixelOn(x, value, width);
-      const left = (i === 0 && line > length) || line + length > width ? line - length - 4 : line + 4;
-      return { text: label, x: left, x2: left + length, y: 0, y2: 2 * TEXT };
-    });
   const taken = [
     ...reserved,
-    ...ofMarkers,
     ...markers.map((each) => around(pixelOn(x, each.x, width), height / 2, 2, height / 2)),
     ...limits.map((each) => around(width / 2, levelOf(each.y), width / 2, 1)),
     ...annotations.map((each) => around(pixelOn(x, each.x, width), levelOf(each.y), MARK)),
@@ -68,6 +58,13 @@ export function panelLabels(
     taken.push({ ...box, x: box.x - 8, x2: box.x2 + 8 });
     return { text, x: box.x, y: box.y + TEXT };
   };
+  const ofMarkers = markers
+    .toSorted((a, b) => a.x - b.x)
+    .flatMap(({ x: value, label }, i) =>
+      label === undefined
+        ? []
+        : place(label, textWidth(label, LABEL_SIZE), fromMarker(pixelOn(x, value, width), i === 0)),
+    );
   const ofLimits = limits.flatMap(({ y: bound, label }) =>
     label === undefined ? [] : place(label, textWidth(label, LABEL_SIZE), fromLine(levelOf(bound))),
   );
@@ -75,12 +72,12 @@ export function panelLabels(
     place(label, textWidth(label, LABEL_SIZE, 'bold'), fromPoint(pixelOn(x, at.x, width), levelOf(at.y))),
   );
   return [
-    ...outlinedTextsAt([...ofLimits, ...ofMarkers.map(({ text, x }) => ({ text, x, y: TEXT + 1 }))]),
+    ...outlinedTextsAt([...ofLimits, ...ofMarkers]),
     ...outlinedTextsAt(ofPoints, { fontWeight: 'bold' }),
   ];
 }
 
-const around = (x: number, y: number, dx: number, dy = dx): Box => ({
+export const around = (x: number, y: number, dx: number, dy = dx): Box => ({
   x: x - dx,
   x2: x + dx,
   y: y - dy,
@@ -94,6 +91,12 @@ const fromLine =
     const offset = box.y + TEXT - level;
     return 10 * Math.abs(offset) + (offset > 0 ? 30 : 0) + box.x / 50;
   };
+
+/** The label of a marker stays at the top of its line. That of the first one prefers the left, away from the others. */
+const fromMarker =
+  (x: number, prefersLeft: boolean) =>
+  (box: Box): number =>
+    2 * Math.max(0, box.x - x, x - box.x2) + box.y + (box.x < x === prefersLeft ? 0 : 20);
 
 const fromPoint =
   (x: number, y: number) =>

@@ -11,6 +11,7 @@ import { byName } from './frame.js';
 import { group } from './marks.js';
 import { asDrawn, type Estimate, metricPanel, panelRow } from './metric-panel.js';
 import { type Labelled, MARK, type Plot } from './panel-labels.js';
+import { crossingOf, estimateIn, loadText } from './search-text.js';
 import { briefReason } from './step-text.js';
 import { parameterTitle } from './sweep-variants.js';
 import { brief, briefValue, quantity, short, unitText } from './text.js';
@@ -42,25 +43,32 @@ export function searchPanels(
   metric: string,
   height: number,
 ): Spec[] {
-  const { parameter, curve = [], answer, load } = result;
+  const { parameter, curve = [], answer } = result;
+  const crossing = crossingOf(result);
   const points = [...new Map([...curve, ...steps].map((each) => [each.number, each])).values()].sort(
     (a, b) => a.number - b.number,
   );
   // The search may have strayed far from its answer.
   const shown =
     answer && curve.length > 1
-      ? points.filter(({ number }) => number <= Math.max(curve.at(-1)!.number, answer.number))
+      ? points.filter(
+          ({ number }) => number <= Math.max(curve.at(-1)!.number, answer.number, crossing?.high ?? 0),
+        )
       : points;
   const xs = shown.map(({ number }) => number);
   const axis = sweptAxis(xs, parameterTitle(parameter), parameter.unit);
   const isOfLoad = parameter.path === 'load';
   const x =
     isOfLoad && !isLogAxis(xs) ? { ...metricsUpTo(xs.at(-1)!, parameterTitle(parameter)), field: 'x' } : axis;
-  const markers = [
-    ...(isOfLoad && load && load.stated <= xs.at(-1)! ? [{ x: load.stated, label: 'planned' }] : []),
-    ...(answer ? [{ x: answer.number, label: isOfLoad ? 'limit' : 'answer' }] : []),
-  ];
-  const shared = { x: { ...x, axis: { ...(x.axis as Spec), grid: false } }, xs, legend: null, markers };
+  const markers = markersOf(result).filter((each) => each.x <= xs.at(-1)!);
+  const shaded = crossing && ([crossing.low, crossing.high] as const);
+  const shared = {
+    x: { ...x, axis: { ...(x.axis as Spec), grid: false } },
+    xs,
+    legend: null,
+    markers,
+    shaded,
+  };
   // Beyond an overload, the value of a short run depends only on its length.
   const overload = (isOfLoad && steps.find(({ missing }) => missing === 'growing')?.number) || Infinity;
   const drawn = shown.filter((point) => isTested(point) || point.number < overload);
@@ -75,6 +83,22 @@ export function searchPanels(
       ),
     ),
     ...inRowsOf(3, curvePanels(result, unlabelled)),
+  ];
+}
+
+/** The vertical lines, each labelled with the value at which it stands. Only an estimate of the limit is called the limit. */
+function markersOf(result: Searched): NonNullable<Shared['markers']> {
+  const { parameter, answer, load } = result;
+  if (parameter.path !== 'load')
+    return answer
+      ? [{ x: answer.number, label: `answer: ${quantity(answer.number, parameter.unit ?? 'count')}` }]
+      : [];
+  const at = (x: number, words: string) => ({ x, label: `${words} ${loadText(result, x)}` });
+  const crossing = crossingOf(result);
+  const estimate = crossing && estimateIn(crossing);
+  return [
+    ...(load ? [at(load.stated, 'planned:')] : []),
+    ...(estimate ? [at(estimate, 'limit: about')] : answer ? [at(answer.number, 'passes:')] : []),
   ];
 }
 

@@ -11,6 +11,7 @@ import { searchQuestionText, searchQuestionTitle } from '../fact-text.js';
 import { otherAnswerText } from '../measured-inputs-text.js';
 import { fitTitle, frame, sentences, stacked } from './frame.js';
 import { searchPanels } from './search-panel.js';
+import { crossingOf, crossingText } from './search-text.js';
 import { briefReason, isOverBudget, stepText } from './step-text.js';
 import { setting } from './sweep-variants.js';
 import {
@@ -35,6 +36,7 @@ export const sizing: Chart<Search> = {
         result.variants.some(({ ciLow }) => ciLow !== null) ? ' and its 95 % confidence interval' : ''
       }.`,
       `A value passes or fails only with ${requiredConfidence(result)}.`,
+      crossingOf(result) !== undefined && 'The blue band is the range in which the SLO stops holding.',
       'A mark above the panel is off the scale, or fails for another reason.',
       result.curve !== undefined &&
         'Small dots are values that were measured with a few short runs. They have no verdict, and understate the latency near saturation.',
@@ -113,13 +115,6 @@ export function runsNeededTexts(result: Search): readonly string[] {
 export const requiredConfidence = ({ confidence }: Pick<Search, 'confidence'>): string =>
   `${quantity(confidence, 'ratio')} confidence`;
 
-/** The interval of the answer, such as `between 140/s and 150/s, at about 146/s`. */
-export const crossingText = (
-  { low, high, estimate }: NonNullable<Search['crossing']>,
-  format: (value: number) => string,
-): string =>
-  `between ${format(low)} and ${format(high)}${estimate !== null && estimate > low && estimate < high ? `, at about ${format(estimate)}` : ''}`;
-
 /** The sentence that follows the answer of `size`. With measured inputs, their effect on the answer takes its place. */
 function thresholdText(result: Search): string {
   const { crossing, answer, nextCheaper, parameter } = result;
@@ -153,10 +148,8 @@ export function sizingFinding(result: Search): string {
   if (result.unstated) return searchQuestionText(result.unstated);
   if (answer !== null && result.identicalTo !== undefined)
     return `${noEffectText(result)}. Both values meet ${slo}`;
-  const meets =
-    result.crossing || result.nextCheaper?.verdict === 'inconclusive' ? 'is shown to meet' : 'meets';
   if (answer !== null)
-    return `The ${goal} value ${result.interrupted ? 'so far ' : ''}that ${meets} ${slo} is ${setting(parameter, answer.number)} (${requiredConfidence(result)})${thresholdText(result)}`;
+    return `The ${goal} value ${result.interrupted ? 'so far ' : ''}that ${meetsText(result)} ${slo} is ${setting(parameter, answer.number)} (${requiredConfidence(result)})${thresholdText(result)}`;
   if (result.conflict !== undefined) return conflictText(result, result.conflict);
   const gap = ({ value }: SizingStep) => Math.abs(value! - result.bound);
   const steps = lastSteps(result);
@@ -182,6 +175,10 @@ export function sizingFinding(result: Search): string {
     : `None of the ${counted(steps.length, 'value')} tested is shown to meet ${slo}`;
   return `${none}${violated === undefined ? near : `; ${violated}`}`;
 }
+
+/** Values beyond the answer may meet the SLO too, unless the next one fails. */
+const meetsText = ({ crossing, nextCheaper }: Search): string =>
+  crossing || nextCheaper?.verdict === 'inconclusive' ? 'is shown to meet' : 'meets';
 
 function conflictText(
   { parameter, surviving, worstPlace }: Search,
@@ -240,7 +237,7 @@ export function sizingHeadline(result: Search): string {
   const lead =
     answer === null
       ? `No tested value of ${parameter.label} is shown to meet`
-      : `${setting(parameter, answer.number)} is the ${goal} value that meets`;
+      : `${setting(parameter, answer.number)} is the ${goal} value ${result.interrupted ? 'so far ' : ''}that ${meetsText(result)}`;
   const whole = `${lead} ${sloText(result)}${otherValueText(result)}`;
   return fitTitle(whole).rest
     ? `${lead} the SLO${survivingText(result.surviving, result.worstPlace)}${otherValueText(result)}`
@@ -255,7 +252,8 @@ function spec(result: Search): Spec {
     {
       title: sizingHeadline(result),
       subtitle: [
-        answer !== null && `It meets the SLO with ${requiredConfidence(result)}.`,
+        answer !== null &&
+          `It meets the SLO with ${requiredConfidence(result)}${otherValueText(result) === '' ? thresholdText(result) : ''}.`,
         ...bottleneckTexts(result).map((text) => `${text}.`),
       ],
       notes: [next !== undefined && `${next}.`, result.maximum === true && MAXIMUM_REPORTED],

@@ -55,7 +55,7 @@ export function smallMultiples(panel: MetricPanel): Spec {
     };
   };
   return {
-    title: { text: heading === undefined ? `${unit}` : `${heading} (${unit})`, offset: 10 },
+    title: { text: heading === undefined ? `${unit}` : unit ? `${heading} (${unit})` : heading, offset: 10 },
     columns: COLUMNS,
     // Ignores the size of axis labels, so that panels are aligned.
     bounds: 'flush',

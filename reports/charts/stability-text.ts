@@ -6,7 +6,7 @@ import type { LimitResult } from '../../src/analysis/results/limit.js';
 import { type TrialResult, type Trigger, triggerText } from '../../src/analysis/results/stability.js';
 import { greatest } from '../../src/kernel/collect.js';
 import { listed } from '../../src/kernel/text.js';
-import { loadText } from './limit-text.js';
+import { loadText } from './search-text.js';
 import { capital } from './text.js';
 
 export const collapseOf = ({ stability }: LimitResult): TrialResult | undefined =>

@@ -4,23 +4,30 @@ import type { Diagram } from '../../src/analysis/results/diagram.js';
 import { criticalPathSpec } from './system/critical-path.js';
 import { graphSpec } from './system/graph.js';
 import { hopByHopSpec } from './system/hop-by-hop.js';
+import { type Part, partsOf } from './system/parts.js';
 import type { Variant } from './system/text.js';
 import type { Source } from './text.js';
 
 /** Maximum number of variants that get a graph each. */
 const GRAPHS_MAX = 6;
+const DIAGRAM = 'system-graph';
+
+/** Whether the chart with this name is the diagram `of`, or a further part of it. */
+export const isOfDiagram = (name: string, of = DIAGRAM): boolean =>
+  name === of || name.startsWith(`${of}-part-`);
 
 /**
  * Creates the charts `system-graph`, `critical-path` and `hop-by-hop`. Named variants get `system-graph-1` and so on.
+ * The further parts of a large diagram are `system-graph-part-2` and so on.
  *
  * @param diagram the diagram of a single run
  */
 export function systemCharts(variants: readonly Variant[], diagram?: Diagram): readonly Chart<Source>[] {
   const graphs = diagram
-    ? [graphChart('system-graph', diagram, '')]
+    ? graphCharts(DIAGRAM, diagram, '')
     : variants.flatMap(({ name, system }, i) =>
         system.diagram && variants.length <= GRAPHS_MAX
-          ? graphChart(`system-graph-${i + 1}`, system.diagram, name)
+          ? graphCharts(`${DIAGRAM}-${i + 1}`, system.diagram, name)
           : [],
       );
   if (variants.length === 0) return graphs;
@@ -50,7 +57,12 @@ export function systemCharts(variants: readonly Variant[], diagram?: Diagram): r
   ];
 }
 
-const graphChart = (name: string, diagram: Diagram, variant: string): Chart<Source> => ({
+function graphCharts(name: string, diagram: Diagram, variant: string): Chart<Source>[] {
+  const parts = diagram.edges.length > 0 ? partsOf(diagram) : [{ diagram }];
+  return parts.map((part, i) => graphChart(i === 0 ? name : `${name}-part-${i + 1}`, diagram, part, variant));
+}
+
+const graphChart = (name: string, diagram: Diagram, part: Part, variant: string): Chart<Source> => ({
   name,
   title: 'System diagram',
   question: 'Which components call each other, at what rate, and how busy are they?',
@@ -61,8 +73,9 @@ const graphChart = (name: string, diagram: Diagram, variant: string): Chart<Sour
       : '') +
     (diagram.groups.some(({ places }) => places)
       ? ' A frame is a region, and the tags in a box count the initial nodes in each zone.'
-      : ''),
+      : '') +
+    (part.excerpt ? ' The system is too large for one page, so each arrow is in one of several parts.' : ''),
   needs: 'calls',
   applies: () => diagram.edges.length > 0,
-  spec: (source) => graphSpec(source, diagram, variant),
+  spec: (source) => graphSpec(source, part, variant),
 });

@@ -152,19 +152,30 @@ export function value(json: Json): string {
   return short(typeof json === 'string' ? json : JSON.stringify(json), 40);
 }
 
+/**
+ * How an operation ended for its client. `no` is a valid negative result, such as a failed compare-and-set. Only `fail`
+ * and `info` count as errors.
+ */
+export const endingOf = ({
+  outcome,
+  no,
+  degraded,
+}: OperationRow): 'no' | 'fallback' | OperationRow['outcome'] =>
+  no ? 'no' : degraded ? 'fallback' : outcome;
+
 /** Formats an operation, as in `write 3 := 471`, `read 3 → 471` or `cas 3 [1,2] → fail`. */
 export function operationText(row: OperationRow): string {
   const steps = row.output ?? row.input;
   if (row.key === null && isSteps(steps)) {
     const text = short(steps.map(([f, ...rest]) => `${f}(${rest.map(value).join(', ')})`).join(' '), 80);
-    return row.outcome === 'ok' ? text : `${text} → ${row.no === true ? 'no' : row.outcome}`;
+    return row.outcome === 'ok' ? text : `${text} → ${endingOf(row)}`;
   }
   const key = row.key === null ? '' : ` ${value(row.key)}`;
   const input = row.input === null ? '' : ` ${row.key === null ? '' : ':= '}${value(row.input)}`;
   const same = JSON.stringify(row.output) === JSON.stringify(row.input);
   const outputText =
     row.output !== null && !same ? ` → ${value(row.output)}` : row.input === null ? ' → nil' : '';
-  const end = row.outcome === 'ok' ? outputText : ` → ${row.no === true ? 'no' : row.outcome}`;
+  const end = row.outcome === 'ok' ? outputText : ` → ${endingOf(row)}`;
   return `${row.operation}${key}${input}${end}`;
 }
 

@@ -82,6 +82,7 @@ export function verdictTitle(bounded: Bounded): string {
   if (
     verdict === 'fail' &&
     series?.statistic.kind === 'quantile' &&
+    !series.isWindowed &&
     (missing === 'timeout' || missing === 'failed')
   )
     return `${subject} misses the bound of ${bound}: over ${brief(1 - series.statistic.quantile, 'ratio')} of requests fail`;
@@ -100,7 +101,7 @@ export function intervalText(
 }
 
 function subjectOf({ metric, series }: Bounded): string {
-  if (series === undefined) return metric.name;
+  if (series === undefined || series.isWindowed) return metric.name;
   const latency = `${series.statistic.kind === 'quantile' ? statisticName(series) : capital(statisticName(series))} ${series.measuredAt === 'wait' ? 'waiting time' : 'latency'}`;
   const name = isLatency(series) ? latency : NAMES[series.statistic.kind];
   if (name === undefined) return metric.name;

@@ -4,7 +4,6 @@ import { formatCount, roughTime } from '../../src/analysis/format.js';
 import type { Assumption } from '../../src/analysis/results/assumption.js';
 import type { DesignResult, FailureMode } from '../../src/analysis/results/design.js';
 import { budgetText, periodNoun } from '../../src/analysis/results/error-budget.js';
-import { mostHarmfulOf } from '../../src/analysis/results/harm.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
 import { type TrialResult, triggerText } from '../../src/analysis/results/stability.js';
 import { greatest } from '../../src/kernel/collect.js';
@@ -12,9 +11,11 @@ import { formatRatio } from '../../src/kernel/format.js';
 import { firstFew, listed } from '../../src/kernel/text.js';
 import { remedyText } from '../advice-text.js';
 import { leadBudget, minutesText } from '../charts/error-budget.js';
-import { failureAbove, loadText } from '../charts/limit-text.js';
+import { failureAbove } from '../charts/limit-text.js';
+import { loadText } from '../charts/search-text.js';
 import { distantFailureOf } from '../charts/sizing.js';
 import { evidenceText } from '../charts/stability-text.js';
+import { isOfDiagram } from '../charts/system.js';
 import { capital } from '../charts/text.js';
 import { searchQuestionText } from '../fact-text.js';
 import { notReachedText, rareTexts, timeText, whenText } from '../follow-up-text.js';
@@ -108,7 +109,7 @@ export function designChapters(design: DesignResult, { charts, assumptions }: De
         ...(run.advice ?? []).slice(0, 1).map((each) => asBlock(remark('Remedy', remedyText(each)))),
       ],
     },
-    { heading: 'System', blocks: chart('system-graph') },
+    { heading: 'System', blocks: charts.filter(({ name }) => isOfDiagram(name)) },
     {
       heading: 'Capacity',
       blocks: [...chart('limit'), ...(limit ? recoveryBlocks(limit) : [])],
@@ -340,25 +341,15 @@ function recoveryBlocks(limit: LimitResult): Block[] {
   ];
 }
 
-/** The rows of the chapter. If they do not all fit, those that the summary names come first, and outages of whole groups last. */
-function leadingOf(design: DesignResult): FailureMode[] {
-  const harmful = harmfulOf(design);
-  const leading = [
-    ...new Set([
-      ...mostHarmfulOf(harmful),
-      ...harmful.filter(({ kind }) => kind !== 'group unreachable'),
-      ...harmful,
-    ]),
-  ].slice(0, ROWS_SHOWN);
-  return harmful.filter((mode) => leading.includes(mode));
-}
+/** The rows of the chapter. */
+const leadingOf = (design: DesignResult): FailureMode[] => harmfulOf(design).slice(0, ROWS_SHOWN);
 
 function failureBlocks(design: DesignResult): Block[] {
   const usual = usualLengthOf(design);
   const harmful = harmfulOf(design);
   return [
     paragraph(
-      `Each failure was simulated alone at the planned load, and lasts ${timeText(usual)} unless its row says otherwise. A lost node refuses connections, and a slow node takes ten times as long. An unreachable group and a lost zone are silent, and their TCP connections resume only at their next retransmission, which can take as long again. Errors and latency are those of the requests during the failure, and the latency covers only successes. The objectives count a failed request as too slow, and apply until the recovery. The time until the SLO is back counts from the start of the failure. ${design.failureModes.some(({ goodput }) => goodput) ? 'The work done is relative to the usual rate, and is shown if it is below 75 %. ' : ''}Parentheses give 95 % confidence intervals.`,
+      `Each failure was simulated alone at the planned load, and lasts ${timeText(usual)} unless its row says otherwise. A lost node refuses connections, and a slow node takes ten times as long. An unreachable group and a lost zone are silent, and their TCP connections resume only at their next retransmission, which can take as long again. Errors and latency are those of the requests during the failure, and the latency covers only successes. The objectives count a failed request as too slow, and apply until the recovery. The time until the SLO is back counts from the start of the failure. ${design.failureModes.some(({ goodput }) => goodput) ? 'The work done is relative to the usual rate, and is shown if it is below 75 %. ' : ''}Parentheses give 95 % confidence intervals. The worst failure is first, and outages of whole groups follow those of parts unless they do lasting damage.`,
     ),
     ...[screeningTexts(design).join(' ')].filter(Boolean).map((text) => paragraph(text)),
     ...capped(failureTable(leadingOf(design), design), Infinity),

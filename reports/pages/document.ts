@@ -112,10 +112,11 @@ const asImage = (block: Block): Block =>
     : block;
 
 function chaptersOf(parts: readonly Part[], warnings: readonly string[]): Chapter[] {
-  const diagramOf = ({ blocks }: Part) => blocksOf(blocks, 'chart').find(({ isDiagram }) => isDiagram);
-  const drawn = parts.find((part) => diagramOf(part) && !part.isOutdated) ?? parts.findLast(diagramOf);
+  const diagramOf = ({ blocks }: Part) => blocksOf(blocks, 'chart').filter(({ isDiagram }) => isDiagram);
+  const withDiagram = parts.filter((part) => diagramOf(part).length > 0);
+  const drawn = withDiagram.find(({ isOutdated }) => !isOutdated) ?? withDiagram.at(-1);
   const system = drawn && [
-    diagramOf(drawn)!,
+    ...diagramOf(drawn),
     note(
       `The diagram shows one run of answer ${parts.indexOf(drawn) + 1}${drawn.isOutdated ? OUTDATED : ''}.`,
     ),

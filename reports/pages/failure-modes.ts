@@ -15,8 +15,16 @@ import { type StudyColumn, studyTable } from './study-table.js';
 
 type Design = Pick<DesignResult, 'failureModes' | 'objectives' | 'run'>;
 
-export const harmfulOf = ({ failureModes }: Design): FailureMode[] =>
-  failureModes.filter(({ isHarmless, isIdle }) => !isHarmless && !isIdle);
+/**
+ * The harmful modes in the one order that the summary and the tables share. Every design is down while its entry point
+ * is unreachable, so outages of whole groups come last, unless they do lasting damage.
+ */
+export function harmfulOf({ failureModes }: Design): FailureMode[] {
+  const harmful = failureModes.filter(({ isHarmless, isIdle }) => !isHarmless && !isIdle);
+  const missed = harmful.filter(({ verdict }) => verdict === 'fail');
+  const ofParts = ({ kind }: FailureMode) => kind !== 'group unreachable';
+  return [...new Set([...mostHarmfulOf(harmful), ...missed.filter(ofParts), ...missed, ...harmful])];
+}
 
 export const wordsOf = ({ objectives }: Pick<Design, 'objectives'>, text: string): string =>
   objectives.find((each) => each.text === text)?.words ?? text;
@@ -218,7 +226,7 @@ export function failureFindings(design: DesignResult): Remark[] {
 
 export function worstFailureText(design: DesignResult): string {
   const harmful = harmfulOf(design);
-  const worst = mostHarmfulOf(harmful)[0] ?? harmful[0];
+  const worst = harmful[0];
   const { missedAnyway = [] } = design;
   const isNew = ({ text, verdict }: FailureMode['expectations'][number]) =>
     verdict === 'fail' && !missedAnyway.includes(text);
@@ -245,7 +253,9 @@ export function worstFailureText(design: DesignResult): string {
         : `${slo} holds again ${roughly(recovery_s.value)} after the failure began`),
   ].filter((each) => typeof each === 'string');
   const others =
-    worst === harmful[0] || worst.kind === 'group unreachable'
+    worst === design.failureModes[0] ||
+    worst.kind === 'group unreachable' ||
+    !harmful.some(({ kind, verdict }) => kind === 'group unreachable' && verdict === 'fail')
       ? ''
       : ', which include outages of whole groups';
   const subject = text.replace(/ (\S+)$/, ' is $1');

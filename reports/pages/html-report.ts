@@ -1,8 +1,8 @@
 /**
  * Writes a result as a self-contained HTML file: the leading blocks, and then the sections of details, collapsed.
  *
- * The file has no scripts or external resources, so it works offline, in email and under a strict content security
- * policy. The number of list items and pictures outside the collapsed sections is limited, to keep the report short.
+ * The file has no external resources, and needs a script only to save its charts, so it works offline and in email.
+ * The number of list items and pictures outside the collapsed sections is limited, to keep the report short.
  */
 
 import type { Assumption } from '../../src/analysis/results/assumption.js';
@@ -23,6 +23,7 @@ import {
   sectionsOf,
   titled,
 } from './page.js';
+import { SAVE_SCRIPT, SCRIPT_POLICY } from './save-script.js';
 
 const ROWS_MAX = 12;
 
@@ -32,12 +33,12 @@ const TALL = 0.8;
 export function writeHtml({ title, blocks }: Page, assumptions: readonly Assumption[]): string {
   const leading = leadingBlocks(blocks);
   const pictures = blocksOf(leading, 'chart');
-  const diagram = pictures.find(({ isDiagram }) => isDiagram);
+  const diagram = pictures.filter(({ isDiagram }) => isDiagram);
   const [chain] = blocksOf(leading, 'chain');
   // The statements of connections prove a violation better than any chart. Other steps need the whole width.
   const chains = chain?.steps.some(({ column }) => column) ? [chain] : [];
   const viewer = chain && chains.length === 0 ? writeBlocks([chain]) : '';
-  const charts = pictures.filter((each) => each !== diagram && !(viewer && each.name === 'space-time'));
+  const charts = pictures.filter((each) => !each.isDiagram && !(viewer && each.name === 'space-time'));
   const details = blocks.filter((each) => !(viewer && each.kind === 'chain' && each.steps === chain?.steps));
   const lead = chains.length > 0 ? undefined : charts[0];
   const others = charts.filter((each) => each !== lead);
@@ -56,7 +57,9 @@ export function writeHtml({ title, blocks }: Page, assumptions: readonly Assumpt
     proof === '' ? '' : `<div class="proof">${proof}</div>`,
     '</section>',
     viewer && `<section id="steps"><h2>Counterexample</h2>${viewer}</section>`,
-    diagram ? `<section class="diagram"><h2>System</h2>${writeBlocks([diagram])}</section>` : '',
+    diagram.length > 0
+      ? `<section class="diagram"><h2>System</h2><div class="charts">${writeBlocks(diagram)}</div></section>`
+      : '',
     others.length > 0
       ? `<section><h2>More charts</h2><div class="charts">${writeBlocks(others)}</div></section>`
       : '',
@@ -69,13 +72,14 @@ export function writeHtml({ title, blocks }: Page, assumptions: readonly Assumpt
   ]);
 }
 
-export const htmlDocument = (title: string, body: readonly string[]): string =>
-  [
+export function htmlDocument(title: string, body: readonly string[]): string {
+  const hasCharts = body.some((part) => part.includes('<figure'));
+  return [
     '<!doctype html>',
     '<html lang="en">',
     '<head>',
     '<meta charset="utf-8">',
-    `<meta http-equiv="Content-Security-Policy" content="${POLICY}">`,
+    `<meta http-equiv="Content-Security-Policy" content="${POLICY}${hasCharts ? `; ${SCRIPT_POLICY}` : ''}">`,
     '<meta name="viewport" content="width=device-width, initial-scale=1">',
     '<link rel="icon" href="data:,">',
     `<title>${escapeHtml(title)}</title>`,
@@ -85,10 +89,12 @@ export const htmlDocument = (title: string, body: readonly string[]): string =>
     '<main>',
     ...body,
     '</main>',
+    ...(hasCharts ? [`<script>${SAVE_SCRIPT}</script>`] : []),
     '</body>',
     '</html>',
     '',
   ].join('\n');
+}
 
 function aspectOf({ svg }: ChartBlock): number {
   const [, width, height] = /viewBox="0 0 ([\d.]+) ([\d.]+)"/.exec(svg) ?? [];

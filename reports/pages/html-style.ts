@@ -1,4 +1,6 @@
 /** The style sheets of HTML reports. They are readable on phones and in print. */
+import { TABLE_STYLE } from './html-table.js';
+import { ZOOM_STYLE } from './zoom.js';
 
 /** The styles of blocks, in light colours. The browser page uses them too. */
 export const STYLE = `
@@ -33,7 +35,7 @@ td.right { white-space: nowrap; }
 small { color: var(--soft); font-size: .85em; }
 td.right small { display: block; }
 table:has(th:nth-child(8)) { font-size: .8rem; }
-@media (min-width: 40rem) { table:has(th:nth-child(8)) :is(th, td.right) { padding-right: .6rem; white-space: normal; } }
+table:has(th:nth-child(8)) :is(th, td) { padding-right: .6rem; white-space: normal; }
 .phases table { width: 100%; font-size: .8rem; line-height: 1.3; border-bottom: 1px solid var(--line); }
 .phases :is(th, td) { min-width: 0; padding: .2rem 0 .2rem .8rem; } .phases tr > :first-child { padding-left: 0; font-weight: 600; }
 .phases th small { font-weight: 400; white-space: nowrap; }
@@ -54,9 +56,8 @@ figure { margin: 1.5rem 0; }
 details { margin: .75rem 0; font-size: .9rem; }
 figcaption details { margin: .3rem 0 0; font-size: inherit; }
 summary { cursor: pointer; }
-@media screen and (max-width: 40rem) { .picture :is(svg, img) { max-width: max(100%, 34rem); } }
 @media (max-width: 40rem) { .timeline li { grid-template-columns: 1fr; gap: 0; } .timeline time { text-align: left; } body { padding: 1rem .8rem 3rem; } }
-`;
+${TABLE_STYLE}${ZOOM_STYLE}`;
 
 /**
  * The layout of `report.html`, and its dark colours. Charts are drawn for white paper, so the dark theme inverts their
@@ -65,7 +66,7 @@ summary { cursor: pointer; }
 export const REPORT_STYLE = `
 body { max-width: 87rem; padding: 1.75rem 2rem 4rem; }
 .overview, .charts { display: grid; gap: 1.25rem 2.5rem; grid-template-columns: minmax(0, 1fr); align-items: start; }
-.overview figure, .charts figure, .diagram figure { margin: 0; }
+.overview figure, .charts figure { margin: 0; }
 .verdict p { font-weight: 500; }
 .warnings { margin: .75rem 0; padding: .3rem .8rem; font-size: .875rem; border: 1px solid var(--inconclusive); border-radius: .4rem; }
 .warnings p { margin: .2rem 0; } .warnings b { color: var(--inconclusive); }
@@ -80,19 +81,20 @@ body { max-width: 87rem; padding: 1.75rem 2rem 4rem; }
 .numbers :is(th, td) { white-space: normal; } .numbers td.right small { display: inline; }
 figure { max-width: 46rem; }
 .picture { background: #fff; padding: 2px; }
-.diagram figure { max-width: none; }
+figcaption { display: flex; flex-wrap: wrap; gap: .2rem 1.25rem; align-items: baseline; margin-top: .3rem; }
+figcaption details { margin: 0 auto 0 0; } figcaption details[open] { flex-basis: 100%; }
+.save button { font: inherit; color: var(--link); background: none; border: 1px solid var(--line); border-radius: .3rem; padding: .05rem .4rem; cursor: pointer; }
 article { max-width: 56rem; margin: 0 auto; } article figure { max-width: none; }
 article td.left small { color: inherit; font-size: inherit; }
 article th.right { white-space: normal; } article td.right small { white-space: nowrap; }
 article table:has(th:nth-child(6)) .tag + small { display: block; font-size: .85em; }
-.diagram .picture { width: fit-content; max-width: 100%; }
-.overview .picture svg, .charts .picture svg { max-height: 50rem; }
+.overview .picture svg, :not(.diagram) > .charts .picture svg { max-height: 50rem; }
 .section { margin: 0; border-top: 1px solid var(--line); font-size: .95rem; }
 .section > summary { padding: .55rem 0; color: var(--ink); font-weight: 500; }
 .section[open] { padding-bottom: 1rem; }
 @media screen and (min-width: 70rem) {
   .overview:has(.proof) { grid-template-columns: minmax(0, 6fr) minmax(0, 7fr); }
-  .charts { grid-template-columns: repeat(2, minmax(0, 1fr)); }
+  .charts:not(.diagram > :has(figure:only-child)) { grid-template-columns: repeat(2, minmax(0, 1fr)); }
 }
 @media (max-width: 40rem) { body { padding: 1rem .8rem 3rem; } .remarks { display: block; } .remarks dd { margin-bottom: .5rem; } }
 @media screen and (prefers-color-scheme: dark) {
@@ -114,6 +116,6 @@ article table:has(th:nth-child(6)) .tag + small { display: block; font-size: .85
   article section:has(> .table, > ul):not(:has(figure, .appendix)) { break-inside: avoid; }
   article table:has(th:nth-child(7)) { font-size: 10px; } article :is(th, td) { min-width: 0; }
   article .picture img { zoom: .82; max-height: 52rem; }
-  details:not([open]), .details:not(:has([open])) { display: none; }
+  .save, details:not([open]), .details:not(:has([open])) { display: none; }
 }
 `;

@@ -4,20 +4,18 @@ import { seconds } from '../charts/text.js';
 import { chainBlocks } from './chain.js';
 import { withCheckTable } from './check-table.js';
 import { escapeHtml } from './escape-html.js';
+import { tableHtml } from './html-table.js';
 import {
   addressOf,
   type Block,
-  type Cell,
   type ChartBlock,
   factTable,
-  isOfPhases,
   type Remark,
   shownOn,
-  shownRows,
-  type Table,
   type TimelineLine,
 } from './page.js';
 import { viewerHtml } from './viewer.js';
+import { ZOOM_HTML } from './zoom.js';
 
 /** The content security policy, which forbids loading or running anything. Styles and images are inline. */
 export const POLICY =
@@ -55,11 +53,11 @@ function block(item: Exclude<Block, { kind: 'check' }>): string {
       return `${about}<pre><code>${escapeHtml(item.text)}</code></pre>`;
     }
     case 'facts':
-      return table(factTable(item));
+      return tableHtml(factTable(item));
     case 'link':
       return `<p><a href="${escapeHtml(addressOf(item.path))}">${escapeHtml(item.text)}</a></p>`;
     case 'table':
-      return table(item);
+      return tableHtml(item);
     case 'chart':
       return chart(item);
     case 'details':
@@ -79,36 +77,20 @@ function timelineLine(line: TimelineLine): string {
   return `<li class="${line.tone}"><time>${escapeHtml(seconds(line.time_s))}</time><span>${escapeHtml(line.text)}</span></li>`;
 }
 
-function table(item: Table): string {
-  const head = item.columns
-    .map(
-      (column) =>
-        `<th scope="col" class="${column.align}">${escapeHtml(column.title)}${column.subtitle ? `<br><small>${escapeHtml(column.subtitle)}</small>` : ''}</th>`,
-    )
-    .join('');
-  const rows = shownRows(item).map(
-    (row) => `<tr>${row.map((it, i) => tableCell(it, item.columns[i]?.align ?? 'left')).join('')}</tr>`,
-  );
-  return `<div class="scroll ${isOfPhases(item) ? 'phases' : 'table'}"><table><thead><tr>${head}</tr></thead><tbody>${rows.join('\n')}</tbody></table></div>`;
-}
-
-function tableCell(it: Cell, align: string): string {
-  const text =
-    it.verdict === undefined
-      ? escapeHtml(it.text)
-      : `<b class="tag ${it.verdict}">${escapeHtml(it.text)}</b>`;
-  const beside = it.small ?? (it.interval && `(${it.interval})`);
-  const small = beside === undefined ? '' : ` <small>${escapeHtml(beside)}</small>`;
-  return `<td class="${align}">${text}${small}</td>`;
-}
-
 /** A chart has its finding as its title, so the figure needs no heading. */
-function chart({ name, finding, question, howToRead, notes, svg }: ChartBlock): string {
+function chart({ name, finding, question, howToRead, notes, svg, vegaLite }: ChartBlock): string {
   const help = [`${question} ${howToRead}`, ...notes].map((text) => `<p>${escapeHtml(text)}</p>`);
+  const formats = { svg: 'SVG', png: 'PNG', ...(vegaLite !== undefined && { 'vl.json': 'Vega-Lite' }) };
+  const buttons = Object.entries(formats).map(
+    ([extension, label]) => `<button type="button" value="${extension}">${label}</button>`,
+  );
+  // Quotes need no escaping in an element, and make up much of a specification.
+  const spec = vegaLite && `<template>${vegaLite.split('"').map(escapeHtml).join('"')}</template>`;
   return [
-    `<figure id="${name}">`,
-    `<div class="scroll picture" role="img" tabindex="0" aria-label="${escapeHtml(finding)}">${svg}</div>`,
-    `<figcaption><details><summary>How to read this chart</summary>${help.join('')}</details></figcaption>`,
+    `<figure id="${name}" class="zoomable">`,
+    `<div class="scroll picture zoomed" role="img" tabindex="0" aria-label="${escapeHtml(finding)}">${svg}</div>`,
+    `<figcaption><details><summary>How to read this chart</summary>${help.join('')}</details>`,
+    `${ZOOM_HTML}<div class="save" hidden>Save ${buttons.join(' ')}</div></figcaption>${spec ?? ''}`,
     '</figure>',
   ].join('\n');
 }

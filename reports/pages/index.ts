@@ -27,7 +27,7 @@ import { boundedDurations } from '../charts/measures.js';
 import { missRatioCharts } from '../charts/miss-ratio.js';
 import { optionCharts } from '../charts/options.js';
 import type { Variant } from '../charts/system/text.js';
-import { systemCharts } from '../charts/system.js';
+import { isOfDiagram, systemCharts } from '../charts/system.js';
 import type { Source } from '../charts/text.js';
 import { composeCache } from './cache-page.js';
 import { calibrationCsv, composeCalibration } from './calibration-page.js';
@@ -175,13 +175,10 @@ export async function renderDesign(
       options,
       files,
     );
+  const system = systemCharts(variantsOfRun(data), data.diagram);
+  const diagram = system.map(({ name }) => name).filter((name) => isOfDiagram(name));
   const charts = [
-    ...(await named(
-      systemCharts(variantsOfRun(data), data.diagram),
-      data.result,
-      'system-graph',
-      'critical-path',
-    )),
+    ...(await named(system, data.result, ...diagram, 'critical-path')),
     ...(limit ? await named(limitCharts, limit, 'limit') : []),
     ...(await named(
       chooseCharts(data, undefined, []).drawn,
@@ -237,7 +234,8 @@ async function draw<Data>(
       files.set(`charts/${chart.name}.png`, await png(svg));
     }
     const { name, question, howToRead } = chart;
-    blocks.push({ kind: 'chart', name, question, howToRead: howToRead(data), svg, ...textsOf(spec, chart) });
+    const texts = { question, howToRead: howToRead(data), ...textsOf(spec, chart) };
+    blocks.push({ kind: 'chart', name, ...texts, svg, vegaLite: JSON.stringify(spec) });
   }
   return blocks;
 }

@@ -15,15 +15,19 @@ export function writeMarkdown({ title, blocks }: Page, assumptions: readonly Ass
   const leading = leadingBlocks(blocks);
   const parts = [
     `## ${escapeMarkdown(title)}`,
-    writeBlocks([
-      ...leading.filter(isText).flatMap(withRowsCapped),
-      ...blocksOf(leading, 'chart').slice(0, PICTURES_MAX),
-    ]),
+    writeBlocks([...leading.filter(isText).flatMap(withRowsCapped), ...picturesOf(leading)]),
     ...(assumptions.length === 0 ? [] : ['### Assumptions', writeBlocks(assumptionBlocks(assumptions))]),
     '### How to reproduce',
     writeBlocks(blocksOf(leading, 'basis')),
   ];
   return `${parts.join('\n\n')}\n`;
+}
+
+/** The parts of a large diagram count as one picture. */
+function picturesOf(leading: readonly Block[]): Block[] {
+  const all = blocksOf(leading, 'chart');
+  const further = all.filter(({ isDiagram }) => isDiagram).slice(1);
+  return all.slice(0, PICTURES_MAX + further.length);
 }
 
 const isText = ({ kind }: Block): boolean => kind !== 'chart' && kind !== 'basis';

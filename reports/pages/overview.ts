@@ -57,7 +57,8 @@ export interface Overview {
   readonly files: Readonly<Record<string, string>>;
   /** The first chart proves the answer. By default, these are the drawn charts. */
   readonly charts?: readonly ChartBlock[];
-  readonly diagram?: ChartBlock | undefined;
+  /** The parts of the system diagram. */
+  readonly diagram?: readonly ChartBlock[];
 }
 
 export type Hinted = Pick<Remark, 'text' | 'fact'>;
@@ -85,9 +86,9 @@ export function resultPage(
   { charts: drawn, missing }: Drawn,
   details: Partial<Record<Exclude<Section, 'charts'>, readonly Block[]>>,
 ): ResultPage {
-  const { topic, charts = drawn, diagram } = overview;
+  const { topic, charts = drawn, diagram = [] } = overview;
   const [proof, ...others] = charts.slice(0, LEADING_CHARTS);
-  const pictures = [proof, diagram && ({ ...diagram, isDiagram: true } as const), ...others].flatMap(
+  const pictures = [proof, diagram.map((part) => ({ ...part, isDiagram: true }) as const), ...others].flatMap(
     (each) => each ?? [],
   );
   const isNew = (block: Block) => block.kind !== 'chart' || pictures.every(({ name }) => name !== block.name);

@@ -7,6 +7,7 @@ import type { ExpectationResult, ReportData } from '../../src/analysis/results/r
 import { IN_MOST_RUNS } from '../../src/analysis/results/subject.js';
 import { leadBudget } from '../charts/error-budget.js';
 import { isViolation, leadBound } from '../charts/expectation.js';
+import { isOfDiagram } from '../charts/system.js';
 import { joinedRange } from '../charts/text.js';
 import { causeText, caveatText, formatterOf, laterText, variesByRun } from '../expectation-reason.js';
 import { lateFailureText, notReachedText, periodText, rareTexts } from '../follow-up-text.js';
@@ -74,7 +75,7 @@ export function runOverview(data: ReportData, { charts, system = [] }: Drawn): O
   const replay = verdict === 'fail' && failure?.replay ? [command('Replay', failure.replay)] : [];
   const shown = result.expectations.flatMap(({ metric }) => (metric?.value == null ? [] : metric.name));
   const next = isAdvice ? [aside('Next', rest)] : adviceRemarks(result);
-  const diagram = system.find(({ name }) => name === 'system-graph');
+  const diagram = system.filter(({ name }) => isOfDiagram(name));
   // Without faults, the critical path is the best explanation of a latency.
   const isOfLatency = result.faults.length === 0 && leadBound(data)?.metric?.unit === 'ms';
   const breakdown = system

@@ -12,11 +12,11 @@ import {
   busiestText,
   failureAbove,
   limitFinding,
-  loadText,
   needsText,
   resourceName,
   undecidedText,
 } from '../charts/limit-text.js';
+import { loadText } from '../charts/search-text.js';
 import {
   bottleneckFindings,
   distantFailureOf,

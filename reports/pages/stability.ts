@@ -5,7 +5,7 @@ import type { LimitResult } from '../../src/analysis/results/limit.js';
 import { triggerText } from '../../src/analysis/results/stability.js';
 import { quoted } from '../../src/kernel/text.js';
 import { causeText, remedyText, setOptions } from '../advice-text.js';
-import { loadText } from '../charts/limit-text.js';
+import { loadText } from '../charts/search-text.js';
 import {
   collapseOf,
   evidenceText,

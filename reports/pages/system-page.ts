@@ -6,6 +6,7 @@ import type { System } from '../../src/analysis/results/system.js';
 import { greatest } from '../../src/kernel/collect.js';
 import { settingsText, varyingParameters } from '../charts/sweep-variants.js';
 import { longestHop, type Variant } from '../charts/system/text.js';
+import { isOfDiagram } from '../charts/system.js';
 import { number, percent } from '../charts/text.js';
 import { type Block, type Drawn, left, note, only, table, titled } from './page.js';
 import { edgeTable, namedResources, nodeTable, resourceTable } from './system-tables.js';
@@ -27,8 +28,9 @@ export const variantsOfSweep = (result: SweepResult) =>
     followed(settingsText(result, varyingParameters(result), point.at, true) || result.scenario, point),
   );
 
+/** A chart, with its further parts if it is a large diagram. */
 const picture = ({ system = [] }: Drawn, name: string): Block[] =>
-  system.filter((chart) => chart.name === name);
+  system.filter((chart) => isOfDiagram(chart.name, name));
 
 export function systemInDetail({ result: { system } }: ReportData, drawn: Drawn): Block[] {
   if (system === undefined || system.edges.length === 0) return [];

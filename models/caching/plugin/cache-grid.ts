@@ -92,7 +92,7 @@ function metricsOf(variants: readonly CacheVariant[]): readonly Metric[] {
           cutAt: OVERLOAD_MAX,
         },
     {
-      title: `${latency} (ms)`,
+      title: latency,
       isDuration: true,
       of: (each) => each[`${latency}_ms`],
       ...(latency === 'p99' && { limit: bounded('latency', clients, 'ms', 0.99) }),

@@ -1,21 +1,19 @@
 /** Draws the scene of the system diagram as a Vega-Lite chart. */
 import type { Spec } from '../../../src/analysis/results/chart.js';
-import type { Diagram } from '../../../src/analysis/results/diagram.js';
-import { frame } from '../frame.js';
+import { frame, notDrawn } from '../frame.js';
 import { group, type Row } from '../marks.js';
 import type { Source } from '../text.js';
-import { FAILING, INK, PADDING } from '../theme.js';
+import { FAILING, INK } from '../theme.js';
 import type { Box } from './geometry.js';
 import { KINDS } from './kinds.js';
-import { PAGE_WIDTH } from './layout.js';
+import { PAGE_WIDTH, scaleOnPage } from './layout.js';
+import { type Part, subjectOf } from './parts.js';
 import { type SceneEdge, type SceneFrame, type SceneNode, sceneOf } from './scene.js';
 import { periodText } from './title.js';
 
 /** A narrow diagram is enlarged to fill the page, by at most this factor and up to this height. */
 const ZOOM_MAX = 1.35;
 const HEIGHT_MAX = 600;
-/** A wider diagram is scaled down, so that no page scrolls sideways. */
-const WIDTH_MAX = 1090 - 2 * PADDING;
 
 const TONES = { ink: INK.text, soft: '#566070', fault: '#9a5b00', cause: FAILING };
 const LINES = { normal: '#8d97a7', fault: '#d9962b', cause: FAILING };
@@ -31,10 +29,11 @@ const PAINT = {
 };
 
 /** @param name the name of the variant, or an empty string for a single run */
-export function graphSpec(source: Source, diagram: Diagram, name: string): Spec {
-  const { width, height, title, nodes, edges, links, frames } = sceneOf(diagram);
+export function graphSpec(source: Source, part: Part, name: string): Spec {
+  const { diagram, excerpt } = part;
+  const { width, height, title, nodes, edges, links, frames } = sceneOf(diagram, { excerpt });
   const enlarged = Math.max(1, Math.min(ZOOM_MAX, PAGE_WIDTH / width, HEIGHT_MAX / height));
-  const zoom = Math.min(enlarged, WIDTH_MAX / width);
+  const zoom = Math.min(enlarged, scaleOnPage({ width, height }));
   const margin = Math.max(0, (PAGE_WIDTH / zoom - width) / 2);
   const paths = pathsAt(zoom);
   const run = source.seeds.length === 1 ? `one run (seed ${source.seeds[0]})` : 'one run';
@@ -79,8 +78,9 @@ export function graphSpec(source: Source, diagram: Diagram, name: string): Spec 
   return frame(
     source,
     {
-      title: name === '' ? title : `${name}: ${title}`,
+      title: `${name === '' ? '' : `${name}: `}${titleIn(part, title)}`,
       subtitle: [`Values are those of the ${diagram.phase.kind}, ${periodText(diagram)} of ${run}.`],
+      notes: [notDrawn(excerpt?.left ?? 0, 'more arrow')],
     },
     // A narrow diagram is centred under the title.
     {
@@ -94,6 +94,13 @@ export function graphSpec(source: Source, diagram: Diagram, name: string): Spec 
       layer,
     },
   );
+}
+
+/** The first part has the title of the whole diagram. */
+function titleIn({ diagram, excerpt }: Part, title: string): string {
+  if (excerpt === undefined) return title;
+  const { number, count } = excerpt;
+  return number === 1 ? `${title} (part 1 of ${count})` : `Part ${number} of ${count}: ${subjectOf(diagram)}`;
 }
 
 /** Vega draws a symbol of size 4 at the scale of its path. */

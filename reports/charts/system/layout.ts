@@ -8,13 +8,22 @@ import { greatest, sumOf } from '../../../src/kernel/collect.js';
 import { CHART_WIDTH, PADDING } from '../theme.js';
 import { assignBands, FRAME_HEAD, FRAME_PADDING, rowsOf } from './bands.js';
 import { folded } from './folding.js';
-import type { Graph, Layout } from './geometry.js';
+import type { Graph, Layout, Size } from './geometry.js';
 import { breadthOf, layersOf } from './layers.js';
 import { order, place } from './placement.js';
 import { routed, shapeOf } from './routes.js';
 
 /** The room for the diagram in a chart of the usual width, in pixels. */
 export const PAGE_WIDTH = CHART_WIDTH - 2 * PADDING;
+/** The room under the title. The whole chart then fits A4 or Letter paper with margins. */
+const PAGE_HEIGHT = 850;
+/** Below this scale, the smallest labels have less than 10 pixels. */
+export const SCALE_MIN = 10 / 11;
+
+/** The factor by which a diagram must be scaled to just fit a page. */
+export const scaleOnPage = ({ width, height }: Size): number =>
+  Math.min(PAGE_WIDTH / width, PAGE_HEIGHT / height);
+
 /** The limits on the width of a layer that are tried in each direction, in pixels. */
 const LIMITS = { down: [Infinity, 1250, 1020, 850, 680, 520, 360], right: [Infinity, 800, 600, 420] };
 
@@ -47,7 +56,8 @@ export function layoutOf(graph: Graph, aspect?: number): Layout {
     return clutter * (height + 250) * excess * excess * (graph.nodes.length > 16 ? 1 : excess * excess);
   };
   const all = [...candidates(graph, 'right'), ...candidates(graph, 'down'), ...folds];
-  return greatest(all, (each) => -cost(each))!.layout;
+  const legible = all.filter(({ layout }) => aspect === undefined && scaleOnPage(layout) >= SCALE_MIN);
+  return greatest(legible.length > 0 ? legible : all, (each) => -cost(each))!.layout;
 }
 
 function candidates(graph: Graph, direction: Layout['direction']): readonly Candidate[] {

@@ -103,6 +103,14 @@ export interface View {
   readonly at_s?: number | undefined;
   /** The width of the available area divided by its height. The default is a page that is 700 pixels wide. */
   readonly aspect?: number | undefined;
+  readonly excerpt?: Excerpt | undefined;
+}
+
+/** Describes a diagram that is a part of a larger one. */
+export interface Excerpt {
+  readonly whole: Diagram;
+  /** For each group that has further arrows, a line that says where they are. Its text does not affect any position. */
+  readonly notes: ReadonlyMap<string, string>;
 }
 
 const NAME_SIZE = 12;
@@ -124,21 +132,24 @@ const STACKED = 3;
 /** The layouts of a diagram by aspect ratio, so that moving through time is fast. */
 const layouts = new WeakMap<Diagram, Map<number | undefined, Layout>>();
 
-export function sceneOf(diagram: Diagram, { at_s, aspect }: View = {}): Scene {
+export function sceneOf(diagram: Diagram, { at_s, aspect, excerpt }: View = {}): Scene {
+  const { whole, notes }: Excerpt = excerpt ?? { whole: diagram, notes: new Map() };
   const { groups, edges, step_s } = diagram;
   const known = layouts.get(diagram) ?? new Map<number | undefined, Layout>();
   layouts.set(diagram, known);
-  const layout = known.get(aspect) ?? put(known, aspect, layoutOf(graphOf(diagram), aspect));
+  const layout = known.get(aspect) ?? put(known, aspect, layoutOf(graphOf(diagram, notes), aspect));
   const window =
     at_s === undefined ? undefined : Math.min(windowsIn(diagram).length - 1, Math.floor(at_s / step_s));
   return {
     width: layout.width,
     height: layout.height,
-    title: titleOf(diagram),
-    nodes: groups.map((group, i) => nodeOf(diagram, group, layout.nodes[i]!, window, at_s)),
-    edges: edges.map((edge, i) => edgeOf(diagram, edge, layout.edges[i]!, window)),
+    title: titleOf(whole),
+    nodes: groups.map((group, i) =>
+      withNote(nodeOf(diagram, group, layout.nodes[i]!, window, at_s), notes.get(group.name)),
+    ),
+    edges: edges.map((edge, i) => edgeOf(whole, edge, layout.edges[i]!, window)),
     links: layout.edges.slice(edges.length).map(arrowOf),
-    frames: framedRegions(diagram).map((name, i) => frameOf(diagram, name, layout.frames[i]!, at_s)),
+    frames: framedRegions(diagram).map((name, i) => frameOf(whole, name, layout.frames[i]!, at_s)),
   };
 }
 
@@ -164,7 +175,7 @@ function windowsIn({ groups, edges }: Diagram): readonly number[] {
 }
 
 /** Builds the graph. Each node and label gets enough room for its largest texts during the run. */
-function graphOf(diagram: Diagram) {
+function graphOf(diagram: Diagram, notes: Excerpt['notes']) {
   const { groups, edges, links = [] } = diagram;
   const regions = framedRegions(diagram);
   const windows = [undefined, ...windowsIn(diagram)];
@@ -186,7 +197,8 @@ function graphOf(diagram: Diagram) {
         ...tagsOf(diagram, group, TAGS_WIDTH).map((tag) => PADDING + tag.x + tag.width),
       );
       const width = Math.ceil(Math.min(NODE_WIDTH_MAX, Math.max(NODE_WIDTH_MIN, needed + PADDING)));
-      const height = HEAD + (busiest ? BAR : 0) + (faults.length > 0 ? FAULT : 0) + (cause ? FAULT : 0);
+      const lines = [faults.length > 0, cause, notes.has(group.name)].filter(Boolean).length;
+      const height = HEAD + (busiest ? BAR : 0) + lines * FAULT;
       const region = regionOf(group);
       return {
         width,
@@ -233,7 +245,7 @@ const textAt = (
 
 function nodeOf(diagram: Diagram, group: DiagramGroup, box: Box, window: Window, at_s?: number): SceneNode {
   const { name, kind, count } = group;
-  const { x, y, width, height } = box;
+  const { x, y, width } = box;
   const busiest = barOf(group, window);
   const active = activeAt(diagram, faultsOf(diagram, group), at_s);
   const tags = tagsOf(diagram, group, TAGS_WIDTH, active);
@@ -273,7 +285,14 @@ function nodeOf(diagram: Diagram, group: DiagramGroup, box: Box, window: Window,
         fitted(faultLine(group, fault), room, TEXT_SIZE),
         cause ? 'cause' : 'fault',
       ),
-    why === undefined ? undefined : textAt(left, y + height - 9, why, 'cause'),
+    why === undefined
+      ? undefined
+      : textAt(
+          left,
+          below + (busiest ? BAR : 0) + (faultsOf(diagram, group).length > 0 ? FAULT : 0) + 7,
+          why,
+          'cause',
+        ),
   ];
   return {
     name,
@@ -291,6 +310,13 @@ function nodeOf(diagram: Diagram, group: DiagramGroup, box: Box, window: Window,
         blamed !== undefined && isBottleneck([blamed]) && busiest.name === (blamed.resource ?? busiest.name),
     },
   };
+}
+
+function withNote(node: SceneNode, note: string | undefined): SceneNode {
+  if (note === undefined) return node;
+  const { x, y, width, height } = node.box;
+  const text = textAt(x + PADDING, y + height - 9, fitted(note, width - 2 * PADDING, TEXT_SIZE), 'soft');
+  return { ...node, texts: [...node.texts, text] };
 }
 
 function edgeOf(diagram: Diagram, edge: DiagramEdge, route: Route, window: Window): SceneEdge {

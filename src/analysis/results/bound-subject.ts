@@ -14,4 +14,6 @@ export interface BoundSubject {
   /** Whether a latency is that of a client group, or the waiting time or total time at a resource. */
   readonly measuredAt: 'client' | 'wait' | 'sojourn';
   readonly during: Share;
+  /** Set if the bound applies to every time window, so that its metric is that of the worst one. */
+  readonly isWindowed?: true;
 }

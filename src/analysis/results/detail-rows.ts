@@ -12,6 +12,8 @@ export interface OperationRow {
   readonly outcome: 'ok' | 'fail' | 'info';
   /** Whether the operation ended as `fail` because of a regular negative response, such as a failed compare-and-set. */
   readonly no?: true;
+  /** Whether the operation ended as `info` because it got a fallback response, which counts as a success. */
+  readonly degraded?: true;
   readonly from_s: number;
   readonly to_s: number;
   readonly latency_ms: number | null;

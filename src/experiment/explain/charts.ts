@@ -1,11 +1,12 @@
 /** Chart data from the merged metrics of all runs: latency by quantile and, for sweeps, outcomes over time. */
 
-import type { Measure } from '../../analysis/metrics/measure.js';
+import type { Measure, MetricSubject } from '../../analysis/metrics/measure.js';
 import { type Metrics, type OperationStats, succeededOf, windowsOf } from '../../analysis/metrics/metrics.js';
 import { stationKey } from '../../analysis/metrics/station.js';
 import type { BoundSubject } from '../../analysis/results/bound-subject.js';
 import type { ReportData } from '../../analysis/results/result.js';
 import type { SweepPoint } from '../../analysis/results/sweep.js';
+import { stepsOf } from '../../scenario/node-group.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ScenarioTheory } from '../predict/theory.js';
 import { type Estimate, nameOfStation } from '../verdict/statistics/statistics.js';
@@ -18,15 +19,31 @@ const ALL = 'all';
 
 /** Builds the chart data. A quantile is omitted if the runs have too few operations. */
 export function chartsOf(
-  scenario: Pick<Scenario, 'clients' | 'expect'>,
+  scenario: Scenario,
   estimates: readonly Estimate[],
   merged: Metrics,
   { predict }: ScenarioTheory,
 ): Charts {
+  const bounds = boundsOf(scenario, merged);
+  const isNamed = namedIn(scenario, bounds);
   return {
-    bounds: boundsOf(scenario, merged),
-    latencyPercentiles: estimates.flatMap((estimate) => pointOf(estimate, scenario, predict)),
+    bounds,
+    latencyPercentiles: estimates
+      .filter(({ statistic }) => statistic.isKeyClass || isNamed(statistic.what))
+      .flatMap((estimate) => pointOf(estimate, scenario, predict)),
   };
+}
+
+/** Clients that state no operations send reads and writes. These get no curves, unless the file names them elsewhere. */
+function namedIn({ nodes, clients, operations, unstated = [] }: Scenario, bounds: readonly BoundSubject[]) {
+  const names = new Set([
+    ...Object.keys(operations),
+    ...clients.flatMap(({ transactions = {} }) => Object.keys(transactions)),
+    ...[...nodes.flatMap((group) => stepsOf(group)), ...bounds].map(({ operation }) => operation),
+  ]);
+  const silent = unstated.filter(({ section, path }) => section === 'clients' && path[0] === 'operations');
+  return ({ of, operation }: MetricSubject): boolean =>
+    operation === undefined || names.has(operation) || silent.every(({ group }) => group !== of);
 }
 
 /** A point on the latency curve of a client group, or of a station if the scenario has no clients. */
@@ -66,12 +83,21 @@ const noResponse = ({
 });
 
 const boundsOf = ({ expect }: Pick<Scenario, 'expect'>, { stations }: Metrics): BoundSubject[] =>
-  expect.flatMap((bound) => {
+  expect.flatMap((expectation) => {
+    const bound = expectation.kind === 'in every' ? expectation.inner : expectation;
     if (bound.kind !== 'bound') return [];
-    const { text, metric: statistic, of, operation = ALL, station, during } = bound;
+    const { metric: statistic, of, operation = ALL, station, during } = bound;
     const resource = station && stations.get(stationKey(of, station.resource));
     const name = resource ? nameOfStation(resource, [...stations.values()]) : of;
-    return { text, statistic, operation, during, measuredAt: station?.statistic ?? 'client', of: name };
+    return {
+      text: expectation.text,
+      statistic,
+      operation,
+      during,
+      measuredAt: station?.statistic ?? 'client',
+      of: name,
+      ...(bound !== expectation && { isWindowed: true }),
+    };
   });
 
 /** Outcome rates over time. Windows with a rate of zero are included, but outcomes that never occurred are omitted. */

@@ -81,7 +81,7 @@ function askForValueSizes(
   });
 }
 
-/** The shares of operations, if a bound can depend on them. */
+/** The shares of operations. They are watched if a bound can depend on them. */
 function unstatedLoad(
   client: ClientGroup,
   { expect }: Scenario,
@@ -91,12 +91,19 @@ function unstatedLoad(
   const { name, target, operations } = client;
   const states = (key: string) => isStated('clients', name, key);
   if (isListener(client) || states('script') || states('schedule') || states('operations')) return [];
-  const isMixed = operations.length > 1 && expect.some(isStatistical) && offeredBy(target, describe);
+  if (operations.length < 2) return [];
+  const isMixed = expect.some(isStatistical) && offeredBy(target, describe);
   const shares = operations.map(({ f, weight }) => `${f}: ${percentNotation(weight)}`);
   const text = `{ ${shares.join(', ')} }`;
-  return isMixed
-    ? [{ section: 'clients', group: name, path: ['operations'], text, watch: { kind: 'load' } }]
-    : [];
+  return [
+    {
+      section: 'clients',
+      group: name,
+      path: ['operations'],
+      text,
+      ...(isMixed && { watch: { kind: 'load' } }),
+    },
+  ];
 }
 
 const askForKeys = ({ clients, result, instead }: NeedOfKeys, root: Node): PathProblem => ({

@@ -66,8 +66,8 @@ export type Missing =
 
 /** Quantiles in the rows of results. */
 export const ROW_QUANTILES: readonly number[] = [0.5, 0.9, 0.99, 0.999];
-/** Ten points per decade of 1 - q, down to one in 100,000: evenly spaced on the logarithmic axis of tail charts. */
-export const CURVE_QUANTILES: readonly number[] = [10, 100, 1000, 10_000, 100_000].flatMap((n) =>
+/** Ten points per decade of 1 - q, down to one in a million: evenly spaced on the logarithmic axis of tail charts. */
+export const CURVE_QUANTILES: readonly number[] = [10, 100, 1000, 10_000, 100_000, 1_000_000].flatMap((n) =>
   [9, 8, 7, 6, 5, 4, 3, 2, 1].map((beyond) => (n - beyond) / n),
 );
 const NS_PER_MS = 1e6;
@@ -133,7 +133,7 @@ export function estimate(
   runs: readonly { readonly statistics: readonly Reading[] }[],
   all: PooledRuns,
 ): readonly Estimate[] {
-  return readMetrics(metrics, all.merged).map((value, i): Estimate => {
+  const estimates = readMetrics(metrics, all.merged).map((value, i): Estimate => {
     const metric = metrics[i]!;
     const why = typeof value === 'number' ? whyUnreliable(metric.what, all.steadiness) : undefined;
     const missing = typeof value === 'object' ? value : why && { why };
@@ -149,6 +149,25 @@ export function estimate(
     const ciHigh = Math.min(metric.ceiling, Math.max(value, interval.high / metric.scale));
     return { statistic: metric, value, ciLow, ciHigh, missing };
   });
+  const subjects = Map.groupBy(estimates, subjectOf);
+  return estimates.map((each) => aboveLowerQuantiles(each, subjects.get(subjectOf(each))!));
+}
+
+const subjectOf = ({ statistic: { of, metric, what } }: Estimate): string =>
+  `${metric} ${of} ${what.operation}`;
+
+/**
+ * Raises the lower end of a quantile's interval, which a few very different runs can put below the measured median.
+ * By Markov's inequality, the measured share beyond the true quantile exceeds 40 times its mean with a probability of
+ * at most 2.5 %, however the values depend on each other. The true p99 is therefore at least the measured p60.
+ */
+function aboveLowerQuantiles(estimate: Estimate, ofSubject: readonly Estimate[]): Estimate {
+  const beyond = ({ statistic: { what } }: Estimate) =>
+    what.metric.kind === 'quantile' ? 1 - what.metric.quantile : Number.NaN;
+  if (estimate.ciLow === null) return estimate;
+  const shareMin = beyond(estimate) / ((1 - CONFIDENCE) / 2);
+  const floors = ofSubject.flatMap((each) => (beyond(each) >= shareMin ? (each.value ?? []) : []));
+  return { ...estimate, ciLow: Math.max(estimate.ciLow, ...floors) };
 }
 
 /** Data of all runs together. */

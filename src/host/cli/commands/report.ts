@@ -82,7 +82,7 @@ function checkOmitted(results: readonly string[]): void {
 
 function read(folder: string): DocumentPart {
   const textOf = (path: string) => readText(join(folder, path), BYTES_MAX.result);
-  const part = partIn(textOf);
+  const part = partIn(textOf, (path) => existsSync(join(folder, path)));
   if (part === undefined)
     throw new UsageError(
       `${join(folder, PART_FILE)} was changed, or has another format. Run its command again`,
