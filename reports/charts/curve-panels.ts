@@ -16,7 +16,7 @@ import { isUnbounded } from './unmeasured.js';
 export type Shared = Pick<MetricPanel, 'xs' | 'x' | 'markers' | 'shaded' | 'legend' | 'isScattered'>;
 
 export const HALF = { width: 272, height: 105 };
-const THIRD = { width: 160, height: 110 };
+const THIRD = { width: 150, height: 110 };
 const RESOURCES_MAX = 3;
 
 interface Line {

@@ -38,7 +38,7 @@ export const isOfCurve = ({ series }: BoundedSeries): boolean =>
  */
 export function latencyCurves(data: ReportData): { curves: readonly Curve[]; left: number } {
   // Quantiles 0 and 1 (the minimum and maximum) cannot be drawn on the logarithmic axes of these charts.
-  const all = data.latencyPercentiles.filter(({ quantile }) => quantile > 0 && quantile < 1);
+  const all = asPrinted(data).filter(({ quantile }) => quantile > 0 && quantile < 1);
   const groups = Map.groupBy(all, ({ client, operation }) => populationOf({ of: client, operation }));
   const bounds = boundsOn(data, ({ measuredAt }) => measuredAt !== 'wait').flatMap((bound) =>
     bound.series.statistic.kind === 'quantile'
@@ -96,4 +96,24 @@ function extended(rows: readonly LatencyRow[], bounds: readonly CurveBound[]): L
       all.push({ series: last.series, quantile, latency_ms: value, theory: null, low, high });
   }
   return all;
+}
+
+/**
+ * The points of the curves. Where the result has a row, the point is that row, whose interval is wider if it has decided
+ * when the runs stop. A curve ends below a row that has no value.
+ */
+function asPrinted({ latencyPercentiles, result }: ReportData): ReportData['latencyPercentiles'] {
+  const rows = Map.groupBy(
+    result.rows.filter(
+      ({ metric, quantile }) => ['latency', 'sojourn'].includes(metric) && quantile !== undefined,
+    ),
+    populationOf,
+  );
+  return latencyPercentiles.flatMap((point) => {
+    if (point.missing !== undefined) return point;
+    const own = rows.get(populationOf({ ...point, of: point.client })) ?? [];
+    if (own.some(({ quantile, value }) => value === null && quantile! <= point.quantile)) return [];
+    const row = own.find(({ quantile }) => quantile === point.quantile);
+    return row ? { ...point, latency_ms: row.value!, ciLow_ms: row.ciLow, ciHigh_ms: row.ciHigh } : point;
+  });
 }

@@ -103,7 +103,7 @@ export const curveWidth = (names: readonly string[], legend: string | null): num
 
 export function metricPanel(given: MetricPanel): Spec {
   const panel = withinRange(given);
-  const { rows, names, legend, xs, x, heading, height, limits = [] } = panel;
+  const { rows, names, legend, xs, x, heading, height, limits = [], markers = [] } = panel;
   const width = panel.width ?? curveWidth(names, legend);
   const y = withReadableTimes(verticalAxis(panel));
   const plot = { rows, x, y, width, height };
@@ -118,7 +118,7 @@ export function metricPanel(given: MetricPanel): Spec {
           offset: 4,
           columns: widestOf(names) > width / 4 ? 1 : 3,
           symbolSize: 60,
-          labelLimit: width + 10,
+          labelLimit: width + 20,
         },
       }),
     ...((isLabelled || panel.isUnlabelled) && { legend: null }),
@@ -133,7 +133,16 @@ export function metricPanel(given: MetricPanel): Spec {
       { x, x2: { field: 'until' } },
       [{ mark: { type: 'rect', color: OKABE_ITO.sky, opacity: 0.18, stroke: null } }],
     ),
-    ...group(panel.markers ?? [], { x }, [{ mark: { type: 'rule', style: 'helper' } }]),
+    ...group(
+      markers.filter(({ isEstimate }) => !isEstimate),
+      { x },
+      [{ mark: { type: 'rule', style: 'helper' } }],
+    ),
+    ...group(
+      markers.filter(({ isEstimate }) => isEstimate),
+      { x },
+      [{ mark: { type: 'rule', color: OKABE_ITO.blue } }],
+    ),
     // Use dots if there is only one x value, because a line would be invisible.
     ...(xs.length === 1 || panel.isScattered
       ? dots(rows, encoding, { along: 'y', mark: { size } })

@@ -43,7 +43,7 @@ function spec(data: ReportData): Spec {
   const processes = new Set(inside.map(processName)).size;
   const drawn = thinned(inside.filter((row) => laneOf.has(processName(row))));
   const counts = KINDS.map((kind) => `${inside.filter((row) => endingOf(row) === kind).length} ${kind}`)
-    .filter((text) => text !== '0 no' && text !== '0 fallback')
+    .filter((text) => !/^0 (no|fallback|restarted)$/.test(text))
     .join(', ');
   const period = `${seconds(span[0])} to ${seconds(span[1])}`;
   const panel = (names: readonly string[], height: number, layers: readonly Spec[]) =>
@@ -79,17 +79,22 @@ function spec(data: ReportData): Spec {
   );
 }
 
-const KINDS = ['ok', 'no', 'fallback', 'fail', 'info'] as const;
+const KINDS = ['ok', 'no', 'fallback', 'restarted', 'fail', 'info'] as const;
 
 /** Counts failures as the metric `errors` does. */
 function findingOf(rows: readonly OperationRow[], sampled: boolean, period: string): string {
   const count = (...kinds: readonly string[]) => rows.filter((row) => kinds.includes(endingOf(row))).length;
   const failed = count('fail', 'info');
-  const fallbacks = count('fallback');
   const all = counted(rows.length, sampled ? 'sampled operation' : 'operation');
-  const rest =
-    fallbacks > 0 ? `, and ${fallbacks} ${fallbacks > 1 ? 'get' : 'gets'} a fallback response` : '';
-  return `${failed || 'None'} of ${all} from ${period} ${failed > 1 ? 'fail or time' : 'fails or times'} out${rest}`;
+  const clause = (number: number, one: string, many: string) =>
+    number === 0 ? [] : `${number} ${number > 1 ? many : one}`;
+  return [
+    `${failed || 'None'} of ${all} from ${period} ${failed > 1 ? 'fail or time' : 'fails or times'} out`,
+    clause(count('fallback'), 'gets a fallback response', 'get a fallback response'),
+    clause(count('restarted'), 'is aborted and restarted', 'are aborted and restarted'),
+  ]
+    .flat()
+    .join('; ');
 }
 
 /**

@@ -4,7 +4,7 @@ import type { Spec } from '../../src/analysis/results/chart.js';
 import { type Box, freePlace } from './free-place.js';
 import type { Row } from './marks.js';
 import { outlinedTextsAt, pixelOn } from './pixels.js';
-import { LABEL_SIZE, textWidth } from './theme.js';
+import { INK, LABEL_SIZE, OKABE_ITO, textWidth } from './theme.js';
 
 /** A bound on the metric of a panel. */
 export type Limit = Spec & {
@@ -13,8 +13,12 @@ export type Limit = Spec & {
 };
 
 export interface Labelled {
-  /** Values of the parameter that get a vertical line. */
-  readonly markers?: readonly { readonly x: number; readonly label?: string }[];
+  /** Values of the parameter that get a vertical line. That of an estimate is solid, and blue like its label. */
+  readonly markers?: readonly {
+    readonly x: number;
+    readonly label?: string;
+    readonly isEstimate?: boolean;
+  }[];
   readonly limits?: readonly Limit[];
   /** Points that get a label, unless they are off the scale. */
   readonly annotations?: readonly { readonly x: number; readonly y: number; readonly label: string }[];
@@ -45,7 +49,6 @@ export function panelLabels(
   );
   const taken = [
     ...reserved,
-    ...markers.map((each) => around(pixelOn(x, each.x, width), height / 2, 2, height / 2)),
     ...limits.map((each) => around(width / 2, levelOf(each.y), width / 2, 1)),
     ...annotations.map((each) => around(pixelOn(x, each.x, width), levelOf(each.y), MARK)),
     ...points.flatMap(({ row, ...at }) => [
@@ -60,11 +63,13 @@ export function panelLabels(
   };
   const ofMarkers = markers
     .toSorted((a, b) => a.x - b.x)
-    .flatMap(({ x: value, label }, i) =>
-      label === undefined
-        ? []
-        : place(label, textWidth(label, LABEL_SIZE), fromMarker(pixelOn(x, value, width), i === 0)),
-    );
+    .flatMap(({ x: value, label, isEstimate }, i) => {
+      if (label === undefined) return [];
+      const at = place(label, textWidth(label, LABEL_SIZE), fromMarker(pixelOn(x, value, width), i === 0));
+      return { ...at, color: isEstimate ? OKABE_ITO.blue : INK.text };
+    });
+  // The label of a marker may cross another one, because it must touch its own.
+  taken.push(...markers.map((each) => around(pixelOn(x, each.x, width), height / 2, 2, height / 2)));
   const ofLimits = limits.flatMap(({ y: bound, label }) =>
     label === undefined ? [] : place(label, textWidth(label, LABEL_SIZE), fromLine(levelOf(bound))),
   );
@@ -72,7 +77,8 @@ export function panelLabels(
     place(label, textWidth(label, LABEL_SIZE, 'bold'), fromPoint(pixelOn(x, at.x, width), levelOf(at.y))),
   );
   return [
-    ...outlinedTextsAt([...ofLimits, ...ofMarkers]),
+    ...outlinedTextsAt(ofLimits),
+    ...outlinedTextsAt(ofMarkers),
     ...outlinedTextsAt(ofPoints, { fontWeight: 'bold' }),
   ];
 }
@@ -96,7 +102,7 @@ const fromLine =
 const fromMarker =
   (x: number, prefersLeft: boolean) =>
   (box: Box): number =>
-    2 * Math.max(0, box.x - x, x - box.x2) + box.y + (box.x < x === prefersLeft ? 0 : 20);
+    4 * Math.abs(Math.max(box.x - x, x - box.x2) - 3) + box.y + (box.x < x === prefersLeft ? 0 : 20);
 
 const fromPoint =
   (x: number, y: number) =>

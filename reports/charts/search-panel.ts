@@ -72,7 +72,7 @@ export function searchPanels(
   // Beyond an overload, the value of a short run depends only on its length.
   const overload = (isOfLoad && steps.find(({ missing }) => missing === 'growing')?.number) || Infinity;
   const drawn = shown.filter((point) => isTested(point) || point.number < overload);
-  const unlabelled = { ...shared, markers: markers.map(({ x }) => ({ x })) };
+  const unlabelled = { ...shared, markers: markers.map(({ label: _, ...line }) => line) };
   const [deciding, ...others] = criteriaOf(result, shown, metric);
   return [
     criterionPanel(deciding!, drawn, { ...shared, width: WIDTH, height }, result),
@@ -98,7 +98,11 @@ function markersOf(result: Searched): NonNullable<Shared['markers']> {
   const estimate = crossing && estimateIn(crossing);
   return [
     ...(load ? [at(load.stated, 'planned:')] : []),
-    ...(estimate ? [at(estimate, 'limit: about')] : answer ? [at(answer.number, 'passes:')] : []),
+    ...(estimate
+      ? [{ ...at(estimate, 'limit ≈'), isEstimate: true }]
+      : answer
+        ? [at(answer.number, 'passes:')]
+        : []),
   ];
 }
 

@@ -156,12 +156,8 @@ export function value(json: Json): string {
  * How an operation ended for its client. `no` is a valid negative result, such as a failed compare-and-set. Only `fail`
  * and `info` count as errors.
  */
-export const endingOf = ({
-  outcome,
-  no,
-  degraded,
-}: OperationRow): 'no' | 'fallback' | OperationRow['outcome'] =>
-  no ? 'no' : degraded ? 'fallback' : outcome;
+export const endingOf = ({ outcome, no, degraded, restarted }: OperationRow) =>
+  no ? 'no' : degraded ? 'fallback' : restarted ? 'restarted' : outcome;
 
 /** Formats an operation, as in `write 3 := 471`, `read 3 → 471` or `cas 3 [1,2] → fail`. */
 export function operationText(row: OperationRow): string {

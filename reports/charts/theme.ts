@@ -61,6 +61,7 @@ export const OUTCOMES = {
   ok: { label: 'ok: took effect', color: OKABE_ITO.sky },
   no: { label: 'no: negative result, no effect', color: OKABE_ITO.blue },
   fallback: { label: 'fallback response', color: OKABE_ITO.green },
+  restarted: { label: 'aborted and restarted', color: OKABE_ITO.yellow },
   fail: { label: 'fail: had no effect', color: OKABE_ITO.orange },
   info: { label: 'info: outcome unknown', color: OKABE_ITO.purple },
 };

@@ -58,7 +58,7 @@ export function writeHtml({ title, blocks }: Page, assumptions: readonly Assumpt
     '</section>',
     viewer && `<section id="steps"><h2>Counterexample</h2>${viewer}</section>`,
     diagram.length > 0
-      ? `<section class="diagram"><h2>System</h2><div class="charts">${writeBlocks(diagram)}</div></section>`
+      ? `<section class="diagram"><h2>System</h2><div class="parts">${writeBlocks(diagram)}</div></section>`
       : '',
     others.length > 0
       ? `<section><h2>More charts</h2><div class="charts">${writeBlocks(others)}</div></section>`

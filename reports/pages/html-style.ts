@@ -66,7 +66,8 @@ ${TABLE_STYLE}${ZOOM_STYLE}`;
 export const REPORT_STYLE = `
 body { max-width: 87rem; padding: 1.75rem 2rem 4rem; }
 .overview, .charts { display: grid; gap: 1.25rem 2.5rem; grid-template-columns: minmax(0, 1fr); align-items: start; }
-.overview figure, .charts figure { margin: 0; }
+.parts { display: flex; flex-wrap: wrap; gap: 1.25rem; } .parts figure { width: 44.2rem; max-width: 100%; }
+.overview figure, .charts figure, .parts figure { margin: 0; }
 .verdict p { font-weight: 500; }
 .warnings { margin: .75rem 0; padding: .3rem .8rem; font-size: .875rem; border: 1px solid var(--inconclusive); border-radius: .4rem; }
 .warnings p { margin: .2rem 0; } .warnings b { color: var(--inconclusive); }
@@ -81,20 +82,21 @@ body { max-width: 87rem; padding: 1.75rem 2rem 4rem; }
 .numbers :is(th, td) { white-space: normal; } .numbers td.right small { display: inline; }
 figure { max-width: 46rem; }
 .picture { background: #fff; padding: 2px; }
-figcaption { display: flex; flex-wrap: wrap; gap: .2rem 1.25rem; align-items: baseline; margin-top: .3rem; }
+figcaption { display: flex; flex-wrap: wrap; gap: .2rem 1rem; align-items: baseline; margin-top: .3rem; }
+.zoom, .save { font-size: .75rem; }
 figcaption details { margin: 0 auto 0 0; } figcaption details[open] { flex-basis: 100%; }
 .save button { font: inherit; color: var(--link); background: none; border: 1px solid var(--line); border-radius: .3rem; padding: .05rem .4rem; cursor: pointer; }
 article { max-width: 56rem; margin: 0 auto; } article figure { max-width: none; }
 article td.left small { color: inherit; font-size: inherit; }
 article th.right { white-space: normal; } article td.right small { white-space: nowrap; }
 article table:has(th:nth-child(6)) .tag + small { display: block; font-size: .85em; }
-.overview .picture svg, :not(.diagram) > .charts .picture svg { max-height: 50rem; }
+.overview .picture svg, .charts .picture svg { max-height: 50rem; }
 .section { margin: 0; border-top: 1px solid var(--line); font-size: .95rem; }
 .section > summary { padding: .55rem 0; color: var(--ink); font-weight: 500; }
 .section[open] { padding-bottom: 1rem; }
 @media screen and (min-width: 70rem) {
   .overview:has(.proof) { grid-template-columns: minmax(0, 6fr) minmax(0, 7fr); }
-  .charts:not(.diagram > :has(figure:only-child)) { grid-template-columns: repeat(2, minmax(0, 1fr)); }
+  .charts { grid-template-columns: repeat(2, minmax(0, 1fr)); }
 }
 @media (max-width: 40rem) { body { padding: 1rem .8rem 3rem; } .remarks { display: block; } .remarks dd { margin-bottom: .5rem; } }
 @media screen and (prefers-color-scheme: dark) {

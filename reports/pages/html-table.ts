@@ -37,8 +37,9 @@ export const TABLE_STYLE = `
     .reflows.table td { text-align: left; }
     .reflows.table td:first-child { font-weight: 600; }
     .reflows.table td:is(:first-child, .long), .reflows.phases tr > .left { grid-column: 1 / -1; }
-    .reflows.table td[data-title]::before { content: attr(data-title); display: block; font-size: .85em; font-weight: 400; color: var(--soft); }
+    .reflows.table td[data-title]:not(:first-child)::before { content: attr(data-title); display: block; font-size: .85em; font-weight: 400; color: var(--soft); }
     .reflows.phases tr { grid-template-columns: repeat(auto-fit, minmax(max(var(--cell), 100% / var(--columns) - .4rem), 1fr)); }
+    .reflows.phases tbody tr:has(td:first-child:empty) { border-top: 1px dotted var(--line); }
     .reflows.phases td.left { padding-bottom: 0; } .reflows.phases td.right:empty { display: block; }
   }
 }

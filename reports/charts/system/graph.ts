@@ -32,7 +32,7 @@ const PAINT = {
 export function graphSpec(source: Source, part: Part, name: string): Spec {
   const { diagram, excerpt } = part;
   const { width, height, title, nodes, edges, links, frames } = sceneOf(diagram, { excerpt });
-  const enlarged = Math.max(1, Math.min(ZOOM_MAX, PAGE_WIDTH / width, HEIGHT_MAX / height));
+  const enlarged = Math.max(1, Math.min(excerpt ? 1 : ZOOM_MAX, PAGE_WIDTH / width, HEIGHT_MAX / height));
   const zoom = Math.min(enlarged, scaleOnPage({ width, height }));
   const margin = Math.max(0, (PAGE_WIDTH / zoom - width) / 2);
   const paths = pathsAt(zoom);
@@ -100,7 +100,7 @@ export function graphSpec(source: Source, part: Part, name: string): Spec {
 function titleIn({ diagram, excerpt }: Part, title: string): string {
   if (excerpt === undefined) return title;
   const { number, count } = excerpt;
-  return number === 1 ? `${title} (part 1 of ${count})` : `Part ${number} of ${count}: ${subjectOf(diagram)}`;
+  return `Part ${number} of ${count}${number === 1 ? `. ${title}` : `: ${subjectOf(diagram)}`}`;
 }
 
 /** Vega draws a symbol of size 4 at the scale of its path. */

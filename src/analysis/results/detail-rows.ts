@@ -14,6 +14,8 @@ export interface OperationRow {
   readonly no?: true;
   /** Whether the operation ended as `info` because it got a fallback response, which counts as a success. */
   readonly degraded?: true;
+  /** Whether this is an aborted transaction that its client starts again, which does not count as an error. */
+  readonly restarted?: true;
   readonly from_s: number;
   readonly to_s: number;
   readonly latency_ms: number | null;

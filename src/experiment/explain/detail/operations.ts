@@ -93,6 +93,7 @@ function rowOf(owned: Owned, processes: ReadonlyMap<string, number>, endedAt: nu
     outcome,
     ...(no === true && { no }),
     ...(operation.degraded && { degraded: true }),
+    ...(operation.restarted && { restarted: true }),
     from_s: invokedAt / NS_PER_S,
     to_s: (completedAt ?? Math.max(endedAt, invokedAt)) / NS_PER_S,
     latency_ms:
