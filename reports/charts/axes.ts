@@ -113,7 +113,7 @@ const MILLISECONDS = / \(ms\)|^ms\b(, )?/;
 
 const labelIn = (name: string, ms: number) => `format(datum.value / ${ms}, ',.6~r') + ' ${name}'`;
 /** Each label has the unit that suits it, as in 300 µs, 30 ms and 3 s. */
-const SHORT_TIME_LABEL = `abs(datum.value) < 1 ? ${labelIn('µs', 0.001)} : abs(datum.value) < 1000 ? ${labelIn('ms', 1)} : ${labelIn('s', 1000)}`;
+export const TIME_LABEL = `datum.value === 0 ? '0' : abs(datum.value) < 1 ? ${labelIn('µs', 0.001)} : abs(datum.value) < 1000 ? ${labelIn('ms', 1)} : ${labelIn('s', 1000)}`;
 
 /** Gives each label of an axis of milliseconds its unit, as in `30 ms`, and removes the unit from the title. */
 export function inTimeUnit(encoding: Spec): Spec {
@@ -130,7 +130,7 @@ export function inTimeUnit(encoding: Spec): Spec {
       ...axis,
       title: axis.title?.replace(MILLISECONDS, '') || null,
       ...(long && { values: axis.values ?? timeTicks(domain, long, axis.tickCount ?? 5) }),
-      labelExpr: `datum.value === 0 ? '0' : ${long ? labelIn(long.name, long.ms) : SHORT_TIME_LABEL}`,
+      labelExpr: long ? `datum.value === 0 ? '0' : ${labelIn(long.name, long.ms)}` : TIME_LABEL,
     },
   };
 }

@@ -7,7 +7,7 @@
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
-import { logTicks, nameAxis } from './axes.js';
+import { logTicks, nameAxis, TIME_LABEL } from './axes.js';
 import { cells, lightToDark } from './cells.js';
 import { expectationGrid } from './expectation-grid.js';
 import { frame } from './frame.js';
@@ -174,15 +174,13 @@ function colorScale(view: HeatView): { color: Spec; dark: number } {
   const dark = log
     ? low * Math.sqrt(high / low) * Math.sqrt(Math.sqrt(Math.sqrt(high / low)))
     : low + 0.6 * (high - low);
-  const unit = unitOf(view);
   const ticks = logTicks(low || 1, high || 1).filter((tick) => tick >= low && tick <= high);
   const color = lightToDark(
     'value',
     { ...(log && { type: 'log' }), domain: [low, low === high ? low + 1 : high] },
     {
-      title: `${levelName(view.level)} (${unit.name})${log ? ', log scale' : ''}`,
-      format: ',.12~g',
-      ...(unit.ms > 1 && { labelExpr: `format(datum.value / ${unit.ms}, ',.12~g')` }),
+      title: `${levelName(view.level)}${log ? ', log scale' : ''}`,
+      labelExpr: TIME_LABEL,
       ...(log ? { values: ticks } : { tickCount: 5 }),
     },
   );

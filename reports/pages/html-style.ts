@@ -57,13 +57,13 @@ details { margin: .75rem 0; font-size: .9rem; }
 figcaption details { margin: .3rem 0 0; font-size: inherit; }
 summary { cursor: pointer; }
 @media (max-width: 40rem) { .timeline li { grid-template-columns: 1fr; gap: 0; } .timeline time { text-align: left; } body { padding: 1rem .8rem 3rem; } }
-${TABLE_STYLE}${ZOOM_STYLE}`;
+${TABLE_STYLE}`;
 
 /**
  * The layout of `report.html`, and its dark colours. Charts are drawn for white paper, so the dark theme inverts their
  * lightness and keeps their hues.
  */
-export const REPORT_STYLE = `
+export const REPORT_STYLE = `${ZOOM_STYLE}
 body { max-width: 87rem; padding: 1.75rem 2rem 4rem; }
 .overview, .charts { display: grid; gap: 1.25rem 2.5rem; grid-template-columns: minmax(0, 1fr); align-items: start; }
 .parts { display: flex; flex-wrap: wrap; gap: 1.25rem; } .parts figure { width: 44.2rem; max-width: 100%; }

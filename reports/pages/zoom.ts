@@ -1,6 +1,6 @@
 /**
- * The control that zooms a picture, in reports and in the browser page. It needs no script: the choices are radio
- * buttons, and style rules follow them.
+ * The control that zooms a picture in a report. It needs no script: the choices are radio buttons, and style rules
+ * follow them.
  *
  * Put {@link ZOOM_HTML} anywhere in an element of the class `zoomable`, and the picture directly in a descendant of the
  * class `zoomed`. The picture then becomes a multiple of that descendant's width, and scrolls inside it.

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { designChapters } from '../../../reports/pages/design.js';
 import { failureTable, worstFailureText } from '../../../reports/pages/failure-modes.js';
+import { blocksOf } from '../../../reports/pages/page.js';
 import { type DesignResult, designResult } from '../../../src/analysis/results/design.js';
 import { foretellIn } from '../../support/foretell.js';
 
@@ -86,6 +87,14 @@ test('failures are counted against the rest of the SLO only if there is a rest',
     /The rest of the SLO is missed in \d+ of 11/,
   );
   expect(worstFailureText({ ...design, missedAnyway: all })).toMatch(/missed even without a failure$/);
+});
+
+test('the worst failure of the summary is the first row of the table, even below the outage of a whole group', () => {
+  const blocks = designChapters(design, { charts: [], assumptions: [] }).flatMap((chapter) => chapter.blocks);
+  const { rows } = blocksOf(blocks, 'table').find(({ columns }) => columns[0]!.title === 'Failure')!;
+  const first = rows[0]![0]!.text.replace(/ \(.*/, '');
+  expect(first).not.toBe(design.failureModes[0]!.text);
+  expect(worstFailureText(design)).toContain(`If ${first.replace(/ (\S+)$/, ' is $1')} for`);
 });
 
 test('an interrupted search claims neither a headroom nor a bottleneck', () => {

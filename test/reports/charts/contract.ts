@@ -1,12 +1,15 @@
 /** The contract that every chart must satisfy. One call per kind of result declares the tests. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { parse, View } from 'vega';
 import { beforeAll, expect, test } from 'vitest';
 import * as z from 'zod';
 import type { Chart, Spec } from '../../../reports/charts/index.js';
 import { createRenderer, type Renderer } from '../../../reports/pages/render.js';
 import type { Provenance } from '../../../src/analysis/results/sweep.js';
 import type { Json } from '../../../src/kernel/json.js';
+import { markProblems } from './agreement.js';
+import { legibilityProblems } from './legibility.js';
 
 const schemaFile = createRequire(import.meta.url).resolve('vega-lite/vega-lite-schema.json');
 export const vegaLite = z.fromJSONSchema(JSON.parse(readFileSync(schemaFile, 'utf8')));
@@ -93,7 +96,8 @@ export function keepsContract<Data extends Pick<Provenance, 'scenario' | 'versio
         const spec = chart.spec(data);
         const svg = await renderer.svg(chart.name, spec);
         expect(svg).not.toMatch(/NaN|Infinity|undefined|\[object/);
-        expect(layoutProblems(spec, svg)).toEqual([]);
+        expect([...layoutProblems(spec, svg), ...legibilityProblems(svg, true)]).toEqual([]);
+        expect(markProblems(spec, data)).toEqual([]);
         const titleText = `${titleOf(spec)} ${subtitleOf(spec)}`;
         for (const part of [data.scenario, `foretell ${data.version}`]) expect(titleText).toContain(part);
         const explained = chart.howToRead(data);
@@ -109,4 +113,14 @@ export function rowsIn<Row>(spec: unknown, column: keyof Row & string): Row[] {
   const { values = [] } = (spec as { data?: { values?: object[] } }).data ?? {};
   const own = values.filter((row) => column in row) as Row[];
   return [...own, ...Object.values(spec).flatMap((inner) => rowsIn<Row>(inner, column))];
+}
+
+/** The label that an axis gives to a value. */
+export function labelOn(axis: unknown, value: number): string {
+  const { labelExpr } = axis as { labelExpr: string };
+  const signals = [
+    { name: 'tick', value: { value } },
+    { name: 'label', update: labelExpr.replaceAll('datum', 'tick') },
+  ];
+  return new View(parse({ signals })).run().signal('label');
 }

@@ -4,9 +4,12 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Box, Point } from '../../../reports/charts/system/geometry.js';
 import { graphSpec } from '../../../reports/charts/system/graph.js';
+import { type Part, partsOf } from '../../../reports/charts/system/parts.js';
 import { type Scene, type SceneText, sceneOf } from '../../../reports/charts/system/scene.js';
 import { textWidth } from '../../../reports/charts/theme.js';
+import { createRenderer } from '../../../reports/pages/render.js';
 import type { Diagram } from '../../../src/analysis/results/diagram.js';
+import { legibilityProblems } from './legibility.js';
 
 const KINDS = ['service', 'cache', 'store', 'queue', 'balancer'] as const;
 
@@ -246,14 +249,52 @@ test('the checks detect each kind of defect', () => {
     expect(problemsOf(defective)).toContain(problem);
 });
 
-test('the chart of a wide diagram is scaled down', () => {
-  const names = numbered(17);
-  const diagram = diagramOf(
-    names,
-    names.flatMap((_, to) => names.slice(0, to).map((_, from) => [from, to] as const)),
+const complete = (count: number) =>
+  diagramOf(
+    numbered(count),
+    numbered(count).flatMap((_, to) => numbered(to).map((_, from) => [from, to] as const)),
   );
-  expect(sceneOf(diagram).width).toBeGreaterThan(1100);
-  expect(graphSpec({ scenario: 'test', version: '0', seeds: ['1'] }, diagram, '').width).toBeLessThanOrEqual(
-    1100,
-  );
+
+test.each([
+  ['a tree of 35 groups', tree(35, 3)],
+  ['one group that calls 40 others', tree(41, 40)],
+  ['a chain of 30 groups', tree(30, 1)],
+  ['9 groups that all call each other', complete(9)],
+  [
+    '30 groups in three regions',
+    placed(
+      tree(30, 2),
+      numbered(30).map((_, i) => i % 5),
+    ),
+  ],
+  ['25 groups of which only two have a call', diagramOf(numbered(25), [[0, 1]])],
+])(
+  'the diagram of %s is split into legible pages that have every group, and each arrow once',
+  async (_, diagram) => {
+    const parts = partsOf(diagram);
+    const arrows = parts.flatMap((part) => part.diagram.edges);
+    expect(parts.length).toBeGreaterThan(1);
+    expect([arrows.length, new Set(arrows)]).toEqual([diagram.edges.length, new Set(diagram.edges)]);
+    expect(new Set(parts.flatMap((part) => part.diagram.groups))).toEqual(new Set(diagram.groups));
+    // The cause of the failure is in the first part.
+    expect(parts[0]!.diagram.groups).toContain(diagram.groups[1]);
+    for (const part of parts) expect(await problemsOnPage(part)).toEqual([]);
+  },
+);
+
+test('a group with arrows in several parts names the others, and a small diagram stays whole', () => {
+  const [first, ...others] = partsOf(tree(25, 24));
+  const { texts } = sceneOf(first!.diagram, first).nodes[0]!;
+  expect(texts.at(-1)!.text).toBe('also in part 2');
+  expect(others).toHaveLength(1);
+  expect(partsOf(tree(8, 2))).toHaveLength(1);
 });
+
+test('control: a large diagram in one piece is illegible', async () => {
+  expect(await problemsOnPage({ diagram: tree(25, 24) })).toEqual([expect.stringMatching(/^on a page/)]);
+});
+
+async function problemsOnPage(part: Part): Promise<string[]> {
+  const spec = graphSpec({ scenario: 'test', version: '0', seeds: ['1'] }, part, '');
+  return legibilityProblems(await (await createRenderer()).svg('diagram', spec));
+}

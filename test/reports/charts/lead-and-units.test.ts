@@ -5,6 +5,7 @@ import { CURRENCIES, costUnit } from '../../../src/analysis/cost.js';
 import type { ExpectationResult } from '../../../src/analysis/results/result.js';
 import { inReportOrder } from '../../../src/analysis/results/subject.js';
 import type { Search, SizingStep } from '../../../src/analysis/results/sweep.js';
+import { labelOn } from './contract.js';
 
 test('the first expectation that is not a cost leads, and the tightest follows', () => {
   const using = (value: number, unit = 'ms') =>
@@ -14,9 +15,9 @@ test('the first expectation that is not a cost leads, and the tightest follows',
 });
 
 test.each([
-  [200, 'ms'],
-  [20_000, 's'],
-])('a search with a bound of %i ms has the axis "%s"', (bound, title) => {
+  [200, '200 ms'],
+  [20_000, '20 s'],
+])('a search with a bound of %i ms has the label "%s" on its axis', (bound, label) => {
   const step = {
     number: 1,
     value: bound / 2,
@@ -34,5 +35,9 @@ test.each([
     answer: step,
     nextCheaper: null,
   };
-  expect(JSON.stringify(searchPanels(search as Search, [step], 'lag', 270))).toContain(`"title":"${title}"`);
+  const [panel] = searchPanels(search as Search, [step], 'lag', 270);
+  const axes = (panel!.layer as { encoding?: { y?: { axis?: object } } }[]).flatMap(
+    ({ encoding }) => encoding?.y?.axis ?? [],
+  );
+  expect(labelOn(axes[0], bound)).toBe(label);
 });

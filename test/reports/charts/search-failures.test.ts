@@ -7,7 +7,7 @@ import { sizing as sizingChart, sizingHeadline } from '../../../reports/charts/s
 import type { LimitResult } from '../../../src/analysis/results/limit.js';
 import type { SizingStep } from '../../../src/analysis/results/sweep.js';
 import { sizing } from '../pages/fixture-decisions.js';
-import { rowsIn } from './contract.js';
+import { labelOn, rowsIn } from './contract.js';
 
 const base = sizing();
 const unmeasured = (step: SizingStep): SizingStep => ({
@@ -79,8 +79,6 @@ test.each([
   [1_200_000, 'min'],
   [36_000_000, 'h'],
 ])('durations up to %i ms are labelled in %s', (high, unit) => {
-  expect(unitAxis([0, high], 'lag', 'ms', 200).axis).toMatchObject({ title: `lag (${unit})` });
-  expect(labelledAxis([0, high], 'ms', 200).axis).toMatchObject({
-    labelExpr: expect.stringContaining(`' ${unit}'`),
-  });
+  for (const { axis } of [unitAxis([0, high], 'lag', 'ms', 200), labelledAxis([0, high], 'ms', 200)])
+    expect(labelOn(axis, high)).toMatch(new RegExp(`^\\d+ ${unit}$`));
 });

@@ -313,7 +313,7 @@ test('if theory gives only the mean, the measured mean is drawn with it', () => 
     return { ...result, points: result.points.map((it) => ({ ...it, rows: rows(it.rows) })) };
   };
   const lines = (result: SweepResult) => texts(latencyAgainstLoad.spec(result));
-  expect(lines(meansOnly(small()))).toEqual(expect.arrayContaining(['mean', 'response time of server (ms)']));
+  expect(lines(meansOnly(small()))).toEqual(expect.arrayContaining(['mean', 'response time of server']));
   expect(lines(small())).not.toContain('mean');
   expect(texts(latencyByVariant.spec(meansOnly(variability()))).join(' ')).toContain('Mean response');
 });

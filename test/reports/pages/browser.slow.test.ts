@@ -5,13 +5,14 @@
  * Uses a Chromium of the system: `CHROMIUM_PATH`, or one of the usual names. Without one the test fails
  * under CI and is skipped elsewhere. Screenshots go to a temporary folder.
  */
-import { mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Report, renderComparison, renderHunt, renderSizing } from '../../../reports/pages/index.js';
+import { png } from '../../../reports/pages/png.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { renderReport, renderSweep } from '../../../src/host/builtin.js';
@@ -27,6 +28,7 @@ import { emptyRun, healthyRun, staleRead } from './fixtures.js';
 
 const SCREEN = { width: 1440, height: 900 };
 const LAPTOP = { width: 1200, height: 900 };
+const PHONE = { width: 390, height: 844 };
 const SCREENS_MAX = 6;
 const hostile = `<script>alert(1)</script>${'long'.repeat(60)}`;
 
@@ -102,7 +104,7 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
         expect(requests).toEqual([file]);
         expect(await page.locator('.verdict strong').allTextContents()).toEqual(words);
         expect(await page.locator('.verdict').first().isVisible()).toBe(true);
-        expect(await overflowing(page)).toEqual([]);
+        expect([...(await overflowing(page)), ...(await page.evaluate<string[]>(SCROLLING))]).toEqual([]);
         const pictures = await page.locator('svg').count();
         expect(pictures).toBe([...files.keys()].filter((path) => path.endsWith('.svg')).length);
         expect(await page.evaluate(EMPTY_PICTURES)).toEqual([]);
@@ -120,10 +122,39 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
     const { stdout, stderr } = foretellIn(folder)(...command.split(' '));
     const [path] = /\S+report\.html/.exec(stdout) ?? expect.fail(stdout + stderr);
     await open(page, pathToFileURL(resolve(folder, path)).href);
-    await page.setViewportSize(LAPTOP);
     await page.evaluate(EXPAND);
-    expect(await page.evaluate(SCROLLING)).toEqual([]);
-    expect(await overflowing(page)).toEqual([]);
+    for (const size of [LAPTOP, PHONE]) {
+      await page.setViewportSize(size);
+      expect(await page.evaluate(SCROLLING)).toEqual([]);
+      expect(await overflowing(page)).toEqual([]);
+    }
+  });
+
+  test.each([
+    ['a report', 'run shop.yaml --jobs 1 --out saved', 'latency-percentiles'],
+    ['a document', 'report saved/shop', '1-latency-percentiles'],
+  ])('a chart in %s can be saved as SVG, PNG and Vega-Lite', async (_, command, name) => {
+    writeFileSync(join(folder, 'shop.yaml'), `name: "</template> & <b>"\n${SHOP}`);
+    const { stdout, stderr } = foretellIn(folder)(...command.split(' '));
+    const [path] = /\S+report\.html/.exec(stdout) ?? expect.fail(stdout + stderr);
+    const { complaints } = await open(page, pathToFileURL(resolve(folder, path)).href);
+    const save = async (label: string, extension: string) => {
+      const button = page.locator(`[id="${name}"]`).getByRole('button', { name: label });
+      const [download] = await Promise.all([page.waitForEvent('download'), button.click()]);
+      expect(download.suggestedFilename()).toBe(`${name}.${extension}`);
+      return readFileSync(await download.path());
+    };
+    const written = (extension: string) =>
+      readFileSync(join(folder, `saved/shop/latest/charts/latency-percentiles.${extension}`), 'utf8');
+    expect(await page.locator('figure').count()).toBe(await page.locator('.save [value="vl.json"]').count());
+    expect(JSON.parse(String(await save('Vega-Lite', 'vl.json')))).toEqual(JSON.parse(written('vl.json')));
+    const expected = Buffer.from(await png(written('svg')));
+    expect(expected.equals(await png(String(await save('SVG', 'svg'))))).toBe(true);
+    // The header has the signature and the size. An empty picture of that size has less than 10 kB.
+    const picture = await save('PNG', 'png');
+    expect(picture.subarray(0, 24)).toEqual(expected.subarray(0, 24));
+    expect(picture.length).toBeGreaterThan(30_000);
+    expect(complaints).toEqual([]);
   });
 
   test('the diagram follows the first screen, and the report works in the dark and in print', async () => {
@@ -161,6 +192,16 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
     await page.setViewportSize({ width: 680, height: 1000 }); // the printable width of A4
     expect(await page.evaluate(SCROLLING)).toEqual([]);
     expect(await colours('screen', 'light')).toEqual(light);
+
+    await page.setViewportSize(PHONE);
+    expect(await page.evaluate(SCROLLING)).toEqual([]);
+    const diagramWidth = async () => (await page.locator('#system-graph svg').boundingBox())!.width;
+    const fitted = await diagramWidth();
+    await page.locator('#system-graph').getByLabel('3×').check();
+    expect(await diagramWidth()).toBeCloseTo(3 * fitted, 0);
+    expect([await page.evaluate(SCROLLING), await overflowing(page)]).toMatchObject([{ length: 1 }, []]);
+    await page.locator('#system-graph').getByLabel('Fit').check();
+    expect(await diagramWidth()).toBe(fitted);
 
     // Negative control: expanded sections make the report longer, and a tall heading pushes the chart down.
     await page.evaluate(EXPAND);

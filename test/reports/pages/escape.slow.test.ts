@@ -6,6 +6,7 @@ import { type Report, renderComparison, renderHunt, renderSizing } from '../../.
 import { escapeMarkdown, inlineCode } from '../../../reports/pages/markdown.js';
 import { addressOf } from '../../../reports/pages/page.js';
 import { printable } from '../../../reports/pages/printable.js';
+import { SAVE_SCRIPT } from '../../../reports/pages/save-script.js';
 import { renderReport, renderSweep } from '../../../src/host/builtin.js';
 import { comparison, sizing } from './fixture-decisions.js';
 import { smallRun } from './fixture-edges.js';
@@ -48,7 +49,9 @@ for (const [kind, charts, render] of hostile) {
     for (const [name, content] of files) {
       if (!/\.(html|md|svg)$/.test(name)) continue;
       // Markdown inside code fences is not interpreted.
-      const text = String(content).replace(/^(`{3,})\n[\s\S]*?\n\1$/gm, '');
+      const text = String(content)
+        .replace(`<script>${SAVE_SCRIPT}</script>`, '')
+        .replace(/^(`{3,})\n[\s\S]*?\n\1$/gm, '');
       expect(/<script|<img[^>]*onerror/i.test(text), name).toBe(false);
       expect(text.includes('\u0000'), name).toBe(false);
     }

@@ -1,4 +1,5 @@
 /** A sweep over named variants says which variants fail on which expectation, in its answer, table and first chart. */
+
 import { expect, test } from 'vitest';
 import { metricsUpTo, sweptAxis, withReadableTimes } from '../../../reports/charts/axes.js';
 import { sweepChartsFor } from '../../../reports/charts/index.js';
@@ -9,7 +10,7 @@ import type { SweepResult } from '../../../src/analysis/results/sweep.js';
 import { worst } from '../../../src/analysis/verdict.js';
 import { combined } from '../../../src/experiment/search/sweep/plan.js';
 import { GROWING } from '../../support/reasons.js';
-import { texts, titleOf } from '../charts/contract.js';
+import { labelOn, texts, titleOf } from '../charts/contract.js';
 import { point, sweepOf, words } from './fixture-sweeps.js';
 
 const checked = (text: string, holds: boolean): ExpectationResult => ({
@@ -81,11 +82,11 @@ test('throughput over time is the first chart if it was recorded and the differe
 
 test('the unit of an axis of durations follows its range', () => {
   const upTo = (ms: number, title = 'lag (ms)') => withReadableTimes(metricsUpTo(ms, title)).axis;
-  expect(upTo(900)).toMatchObject({ title: 'lag (ms)' });
-  expect(upTo(45_000)).toMatchObject({ title: 'lag (s)', values: [0, 10_000, 20_000, 30_000, 40_000] });
-  expect(upTo(900_000)).toMatchObject({ title: 'lag (min)', values: [0, 300_000, 600_000, 900_000] });
-  expect(upTo(45_000, 'items')).toMatchObject({ title: 'items' });
-  expect(sweptAxis([1000, 5000, 9000], 'ttl (ms)', 'ms').axis).toMatchObject({ title: 'ttl (s)' });
+  expect([0, 0.03, 30, 1500].map((ms) => labelOn(upTo(2000), ms))).toEqual(['0', '30 µs', '30 ms', '1.5 s']);
+  expect(upTo(900_000)).toMatchObject({ title: 'lag', values: [0, 300_000, 600_000, 900_000] });
+  expect(labelOn(upTo(900_000), 300_000)).toBe('5 min');
+  expect(upTo(45_000, 'items')).toEqual({ title: 'items', tickCount: 5 });
+  expect(labelOn(sweptAxis([1000, 5000, 9000], 'ttl (ms)', 'ms').axis, 5000)).toBe('5 s');
 });
 
 test('a single value keeps the sweep of the file, and several values replace it', () => {
