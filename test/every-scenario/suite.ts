@@ -23,6 +23,7 @@ import { parseScenario } from '../../src/host/builtin.js';
 import { published } from '../../src/host/cli/published.js';
 import { withKeywords, withoutKeywords } from '../../src/language/outside.js';
 import { keywordsOf } from '../../src/scenario/family.js';
+import { problemsOfRun } from '../reports/charts/check.js';
 import { validate } from '../scenario/json-schema-validator.js';
 import { decided } from '../support/advice.js';
 import { chartNames } from '../support/charts.js';
@@ -239,6 +240,11 @@ function testScenario(file: string): void {
     );
     expect(heightOf(output)).toBeLessThanOrEqual(report.result.verdict === 'pass' ? 30 : 45);
     expect(output).not.toMatch(/undefined|NaN|more warning/);
+  });
+
+  test('has legible charts that agree with its result', async () => {
+    const { report } = await asWritten();
+    expect(await problemsOfRun(report)).toEqual([]);
   });
 
   const swept = full.ok ? full.sweep : [];
