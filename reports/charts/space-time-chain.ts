@@ -36,9 +36,9 @@ export function chainSpec(data: ReportData, { title, chain = [] }: Failure): Spe
   const left = nodes.length * lane + GAP;
   // Names that are wider than a lane stand on several levels.
   const names = nodes.map((node) => fitted(node, 2 * LANE_WIDTH_MAX, 1)[0]!);
-  const levels = Math.ceil(
-    (Math.max(...names.map((name) => textWidth(name, LABEL_SIZE, 'bold'))) + 4) / lane,
-  );
+  const widest = Math.max(...names.map((name) => textWidth(name, LABEL_SIZE, 'bold')));
+  // The first name moves to the right, so that it stays inside the chart.
+  const levels = Math.ceil((widest + 4 + Math.max(0, widest - lane) / 2) / lane);
   const top = levels * LINE + GAP;
   const { rows, height } = rowsOf(chain, WIDTH - left, top + GAP);
   const { texts, points, rules } = marksIn(height);

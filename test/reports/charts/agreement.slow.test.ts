@@ -117,6 +117,10 @@ test('with a few very different runs, the interval of the p99 ends at the measur
   });
   const tail = result.rows.find(({ metric, quantile }) => metric === 'latency' && quantile === 0.99)!;
   expect(tail.ciLow).toBe(latencyPercentiles.find(({ quantile }) => quantile === 0.6)!.latency_ms);
+  const lows = latencyPercentiles.flatMap(({ operation, quantile, ciLow_ms }) =>
+    operation === 'all' && quantile >= 0.5 ? (ciLow_ms ?? []) : [],
+  );
+  expect(Math.min(...lows)).toBe(lows[0]);
 });
 
 /** A search in which 13,000/s passes, the next loads are inconclusive, and 18,400/s fails. */

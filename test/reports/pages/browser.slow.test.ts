@@ -131,8 +131,8 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
   });
 
   test.each([
-    ['a report', 'run shop.yaml --jobs 1 --out saved', 'latency-percentiles'],
-    ['a document', 'report saved/shop', '1-latency-percentiles'],
+    ['a report', 'run shop.yaml --jobs 1 --out saved', 'dashboard'],
+    ['a document', 'report saved/shop', '1-dashboard'],
   ])('a chart in %s can be saved as SVG, PNG and Vega-Lite', async (_, command, name) => {
     writeFileSync(join(folder, 'shop.yaml'), `name: "</template> & <b>"\n${SHOP}`);
     const { stdout, stderr } = foretellIn(folder)(...command.split(' '));
@@ -140,12 +140,13 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
     const { complaints } = await open(page, pathToFileURL(resolve(folder, path)).href);
     const save = async (label: string, extension: string) => {
       const button = page.locator(`[id="${name}"]`).getByRole('button', { name: label });
+      expect(await button.isVisible()).toBe(true);
       const [download] = await Promise.all([page.waitForEvent('download'), button.click()]);
       expect(download.suggestedFilename()).toBe(`${name}.${extension}`);
       return readFileSync(await download.path());
     };
     const written = (extension: string) =>
-      readFileSync(join(folder, `saved/shop/latest/charts/latency-percentiles.${extension}`), 'utf8');
+      readFileSync(join(folder, `saved/shop/latest/charts/dashboard.${extension}`), 'utf8');
     expect(await page.locator('figure').count()).toBe(await page.locator('.save [value="vl.json"]').count());
     expect(JSON.parse(String(await save('Vega-Lite', 'vl.json')))).toEqual(JSON.parse(written('vl.json')));
     const expected = Buffer.from(await png(written('svg')));

@@ -160,6 +160,7 @@ const subjectOf = ({ statistic: { of, metric, what } }: Estimate): string =>
  * Raises the lower end of a quantile's interval, which a few very different runs can put below the measured median.
  * By Markov's inequality, the measured share beyond the true quantile exceeds 40 times its mean with a probability of
  * at most 2.5 %, however the values depend on each other. The true p99 is therefore at least the measured p60.
+ * Any quantile above the median is also at least the lower end of the median's interval.
  */
 function aboveLowerQuantiles(estimate: Estimate, ofSubject: readonly Estimate[]): Estimate {
   const beyond = ({ statistic: { what } }: Estimate) =>
@@ -167,7 +168,8 @@ function aboveLowerQuantiles(estimate: Estimate, ofSubject: readonly Estimate[])
   if (estimate.ciLow === null) return estimate;
   const shareMin = beyond(estimate) / ((1 - CONFIDENCE) / 2);
   const floors = ofSubject.flatMap((each) => (beyond(each) >= shareMin ? (each.value ?? []) : []));
-  return { ...estimate, ciLow: Math.max(estimate.ciLow, ...floors) };
+  const median = beyond(estimate) < 0.5 ? ofSubject.find((each) => beyond(each) === 0.5) : undefined;
+  return { ...estimate, ciLow: Math.max(estimate.ciLow, median?.ciLow ?? 0, ...floors) };
 }
 
 /** Data of all runs together. */
