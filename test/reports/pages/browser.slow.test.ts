@@ -203,6 +203,7 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
     expect([await page.evaluate(SCROLLING), await overflowing(page)]).toMatchObject([{ length: 1 }, []]);
     await page.locator('#system-graph').getByLabel('Fit').check();
     expect(await diagramWidth()).toBe(fitted);
+    await page.evaluate('scrollTo(0, 0)');
 
     // Negative control: expanded sections make the report longer, and a tall heading pushes the chart down.
     await page.evaluate(EXPAND);
@@ -301,10 +302,11 @@ const COLOURS = `(() => {
   return { isPaperDark: isDark(backgroundColor), isInkDark: isDark(color), isChartInverted: filter.includes('invert') };
 })()`;
 
+/** A phone scales a picture down, so its height is taken at its own width. */
 const EMPTY_PICTURES = `[...document.querySelectorAll('svg')]
-  .map((e) => e.getBoundingClientRect())
-  .filter((box) => box.width < 100 || box.height < 100)
-  .map((box) => box.width + ' x ' + box.height)`;
+  .map((e) => [e.getBoundingClientRect(), e.viewBox.baseVal.width])
+  .filter(([box, own]) => box.width < 100 || (box.height * own) / box.width < 100)
+  .map(([box]) => box.width + ' x ' + box.height)`;
 
 /** Texts of a picture that reach past its edges. */
 const CUT_TEXTS = `[...document.querySelectorAll('svg')].flatMap((svg) => {
