@@ -4,7 +4,7 @@ import type { Spec } from '../../src/analysis/results/chart.js';
 import { type Box, freePlace } from './free-place.js';
 import type { Row } from './marks.js';
 import { outlinedTextsAt, pixelOn } from './pixels.js';
-import { LABEL_SIZE, textWidth } from './theme.js';
+import { INK, LABEL_SIZE, OKABE_ITO, textWidth } from './theme.js';
 
 /** A bound on the metric of a panel. */
 export type Limit = Spec & {
@@ -13,8 +13,12 @@ export type Limit = Spec & {
 };
 
 export interface Labelled {
-  /** Values of the parameter that get a vertical line. */
-  readonly markers?: readonly { readonly x: number; readonly label?: string }[];
+  /** Values of the parameter that get a vertical line. That of an estimate is solid, and blue like its label. */
+  readonly markers?: readonly {
+    readonly x: number;
+    readonly label?: string;
+    readonly isEstimate?: boolean;
+  }[];
   readonly limits?: readonly Limit[];
   /** Points that get a label, unless they are off the scale. */
   readonly annotations?: readonly { readonly x: number; readonly y: number; readonly label: string }[];
@@ -43,19 +47,8 @@ export function panelLabels(
   const points = rows.flatMap((row) =>
     row.value === null ? [] : { row, x: pixelOn(x, row.x, width), y: levelOf(row.value) },
   );
-  const ofMarkers = markers
-    .toSorted((a, b) => a.x - b.x)
-    .flatMap(({ x: value, label }, i) => {
-      if (label === undefined) return [];
-      const length = textWidth(label, LABEL_SIZE);
-      const line = pixelOn(x, value, width);
-      const left = (i === 0 && line > length) || line + length > width ? line - length - 4 : line + 4;
-      return { text: label, x: left, x2: left + length, y: 0, y2: 2 * TEXT };
-    });
   const taken = [
     ...reserved,
-    ...ofMarkers,
-    ...markers.map((each) => around(pixelOn(x, each.x, width), height / 2, 2, height / 2)),
     ...limits.map((each) => around(width / 2, levelOf(each.y), width / 2, 1)),
     ...annotations.map((each) => around(pixelOn(x, each.x, width), levelOf(each.y), MARK)),
     ...points.flatMap(({ row, ...at }) => [
@@ -68,6 +61,15 @@ export function panelLabels(
     taken.push({ ...box, x: box.x - 8, x2: box.x2 + 8 });
     return { text, x: box.x, y: box.y + TEXT };
   };
+  const ofMarkers = markers
+    .toSorted((a, b) => a.x - b.x)
+    .flatMap(({ x: value, label, isEstimate }, i) => {
+      if (label === undefined) return [];
+      const at = place(label, textWidth(label, LABEL_SIZE), fromMarker(pixelOn(x, value, width), i === 0));
+      return { ...at, color: isEstimate ? OKABE_ITO.blue : INK.text };
+    });
+  // The label of a marker may cross another one, because it must touch its own.
+  taken.push(...markers.map((each) => around(pixelOn(x, each.x, width), height / 2, 2, height / 2)));
   const ofLimits = limits.flatMap(({ y: bound, label }) =>
     label === undefined ? [] : place(label, textWidth(label, LABEL_SIZE), fromLine(levelOf(bound))),
   );
@@ -75,12 +77,13 @@ export function panelLabels(
     place(label, textWidth(label, LABEL_SIZE, 'bold'), fromPoint(pixelOn(x, at.x, width), levelOf(at.y))),
   );
   return [
-    ...outlinedTextsAt([...ofLimits, ...ofMarkers.map(({ text, x }) => ({ text, x, y: TEXT + 1 }))]),
+    ...outlinedTextsAt(ofLimits),
+    ...outlinedTextsAt(ofMarkers),
     ...outlinedTextsAt(ofPoints, { fontWeight: 'bold' }),
   ];
 }
 
-const around = (x: number, y: number, dx: number, dy = dx): Box => ({
+export const around = (x: number, y: number, dx: number, dy = dx): Box => ({
   x: x - dx,
   x2: x + dx,
   y: y - dy,
@@ -94,6 +97,12 @@ const fromLine =
     const offset = box.y + TEXT - level;
     return 10 * Math.abs(offset) + (offset > 0 ? 30 : 0) + box.x / 50;
   };
+
+/** The label of a marker stays at the top of its line. That of the first one prefers the left, away from the others. */
+const fromMarker =
+  (x: number, prefersLeft: boolean) =>
+  (box: Box): number =>
+    4 * Math.abs(Math.max(box.x - x, x - box.x2) - 3) + box.y + (box.x < x === prefersLeft ? 0 : 20);
 
 const fromPoint =
   (x: number, y: number) =>
