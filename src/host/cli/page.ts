@@ -18,7 +18,8 @@ import {
 } from '../../scenario/source.js';
 import { printError } from '../files/terminal.js';
 import { inPackage, version } from '../files/version.js';
-import type { Opened } from '../page/messages.js';
+import { toBase91 } from '../page/base91.js';
+import type { Opened, Part, Reply } from '../page/messages.js';
 import { UsageError } from './exit.js';
 import { settingsOf } from './settings.js';
 import { templates } from './templates.js';
@@ -40,17 +41,28 @@ export async function pageWith({ advice }: PageOptions, packed?: PackedFile): Pr
     data: [],
   }));
   const starts = packed ? [{ title: packed.file, section: 'Your file', ...packed }, ...examples] : examples;
-  const preview = [];
-  for await (const reply of replies({ ...starts[0]!, task: 'preview', fromLink: false, version: version() }))
-    preview.push(reply);
+  const preview: Reply[] = [];
+  let parts: readonly Part[] = [];
+  for await (const reply of replies({
+    ...starts[0]!,
+    task: 'preview',
+    fromLink: false,
+    version: version(),
+  })) {
+    if (reply.kind === 'read') parts = reply.outline.parts;
+    preview.push(reply.kind === 'read' ? { ...reply, outline: { ...reply.outline, parts: [] } } : reply);
+  }
   const titles = starts.map(({ title, section }) => ({ title, section }));
   const opened: Opened = { original: starts[0]!, starts: titles, preview, advice };
-  const others = deflateSync(JSON.stringify(starts.slice(1))).toString('base64');
   const json = JSON.stringify(opened).replaceAll('<', '\\u003c');
   return (await emptyPage())
     .replace('id="opened">null', () => `id="opened">${json}`)
-    .replace('id="examples"></script>', () => `id="examples">${others}</script>`);
+    .replace('id="examples"></script>', () => filled('examples', starts.slice(1)))
+    .replace('id="outlined"></script>', () => filled('outlined', parts));
 }
+
+const filled = (id: string, content: unknown): string =>
+  `id="${id}">${toBase91(deflateSync(JSON.stringify(content)))}</script>`;
 
 /** The package contains the page. A clone of the repository builds it on first use. */
 async function emptyPage(): Promise<string> {

@@ -15,6 +15,7 @@ async function importSource(path) {
 const { escapeHtml } = await importSource('reports/pages/escape-html.ts');
 const { POLICY } = await importSource('reports/pages/html.ts');
 const { STYLE } = await importSource('reports/pages/html-style.ts');
+const { toBase91 } = await importSource('src/host/page/base91.ts');
 const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
 
 /** Leaves out the transforms of Vega that no built-in chart uses, such as maps, graphs, trees and regressions. */
@@ -82,7 +83,7 @@ function schema() {
 
 /** A part that the first paint does not need, compressed to keep the page small. The hash of the original zlib finds more matches than Node's. */
 const compressed = (name, text = built(`${name}.js`)) =>
-  `<script type="text/plain" id="${name}">${deflate(text, { level: 9, legacyHash: true }).toBase64()}</script>`;
+  `<script type="text/plain" id="${name}">${toBase91(deflate(text, { level: 9, legacyHash: true }))}</script>`;
 
 const PARTS = {
   policy: `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
@@ -90,6 +91,7 @@ const PARTS = {
   scripts: [
     '<script type="application/json" id="opened">null</script>',
     '<script type="text/plain" id="examples"></script>',
+    '<script type="text/plain" id="outlined"></script>',
     `<script>${built('main.js')}</script>`,
     compressed('editor-script', built('editor.js')),
     compressed('engine'),

@@ -1,4 +1,5 @@
 /** Finds and creates elements. Strings become text nodes, never markup. */
+import { fromBase91 } from './base91.js';
 import { inflated } from './link.js';
 
 type Attributes = Readonly<Record<string, string | number>>;
@@ -46,7 +47,7 @@ export function notify(text: string): void {
 }
 
 /** Decompresses the part of the page that the element with this id contains. */
-export const part = (id: string): Response => new Response(inflated(byId(id).textContent));
+export const part = (id: string): Response => new Response(inflated(fromBase91(byId(id).textContent)));
 
 /** Returns a URL from which a web worker can start the part with this id. */
 export async function workerAddress(id: string): Promise<string> {

@@ -10,14 +10,7 @@ const TOO_LARGE = `a link can contain at most ${BYTES_MAX / 1024} KiB of YAML`;
 export async function fragmentOf(text: string): Promise<string> {
   const plain = new TextEncoder().encode(text);
   if (plain.length > BYTES_MAX) throw new RangeError(TOO_LARGE);
-  // The stream of a blob would wait for another process, and a reload could come first.
-  const source = new ReadableStream({
-    start(controller) {
-      controller.enqueue(plain);
-      controller.close();
-    },
-  });
-  const bytes = await bytesOf(source.pipeThrough(new CompressionStream('deflate')));
+  const bytes = await bytesOf(streamOf(plain).pipeThrough(new CompressionStream('deflate')));
   const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
   return PREFIX + base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
@@ -27,19 +20,24 @@ export async function textOf(fragment: string): Promise<string> {
   if (fragment.length > 2 * BYTES_MAX) throw new RangeError(TOO_LARGE);
   try {
     const base64 = fragment.slice(PREFIX.length).replaceAll('-', '+').replaceAll('_', '/');
-    return new TextDecoder().decode(await bytesOf(inflated(base64)));
+    const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+    return new TextDecoder().decode(await bytesOf(inflated(bytes)));
   } catch (error) {
     throw error instanceof RangeError ? error : new Error('it is damaged or cut off');
   }
 }
 
-export function inflated(base64: string): ReadableStream<Uint8Array> {
-  const characters = atob(base64);
-  // The engine has a million bytes, for which `Uint8Array.from` is many times slower than this loop.
-  const bytes = new Uint8Array(characters.length);
-  for (let i = 0; i < bytes.length; i++) bytes[i] = characters.charCodeAt(i);
-  return new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate'));
-}
+export const inflated = (bytes: Uint8Array<ArrayBuffer>): ReadableStream<Uint8Array> =>
+  streamOf(bytes).pipeThrough(new DecompressionStream('deflate'));
+
+/** The stream of a blob would wait for another process, and a reload could come first. */
+const streamOf = (bytes: Uint8Array<ArrayBuffer>) =>
+  new ReadableStream({
+    start(controller) {
+      controller.enqueue(bytes);
+      controller.close();
+    },
+  });
 
 /** Reads a stream of at most `BYTES_MAX` bytes. The limit guards against links that are decompression bombs. */
 async function bytesOf(stream: ReadableStream<Uint8Array>): Promise<Uint8Array> {

@@ -211,6 +211,11 @@ addEventListener('hashchange', followAddress);
 connectPanels();
 const first = location.hash.startsWith(PREFIX) ? [] : preview;
 for (const reply of first) receive(reply);
+const embedded = outline;
+if (embedded)
+  part('outlined')
+    .json()
+    .then((parts) => outline === embedded && system.showOutline({ ...embedded, parts }));
 loaded.then(() => {
   followAddress();
   // The embedded preview describes the scenario that has just started, so it is not stale.

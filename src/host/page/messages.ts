@@ -13,7 +13,10 @@ export interface Opened extends Pick<Request, 'advice'> {
   readonly original: PackedFile;
   /** The user's file, if there is one, and the templates. The part `examples` has the files of all but the first. */
   readonly starts: readonly { readonly title: string; readonly section: string }[];
-  /** The replies to a preview of the first scenario, shown while the workers start. */
+  /**
+   * The replies to a preview of the first scenario, shown while the workers start. The first paint does not need the
+   * outline's `parts`, so they are compressed in the part `outlined`.
+   */
   readonly preview: readonly Reply[];
 }
 

@@ -60,6 +60,7 @@ const lightened = ({
   ...rest,
   result,
   detail: { ...detail, operations: [], series: [], window: undefined },
+  measures: [],
   latencyPercentiles: [],
 });
 

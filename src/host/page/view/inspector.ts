@@ -48,7 +48,7 @@ export function createInspector(change: Change, selected: (part: Selection) => v
     showOutline(outline: Outline): void {
       parts = outline.parts;
       const exists = (group: string) => parts.some((part) => part.name === group);
-      if (!(selection.ends ?? [selection.name]).every(exists)) selection = parts[0]!;
+      if (!(selection.ends ?? [selection.name]).every(exists)) selection = parts[0] ?? selection;
       show();
     },
     showResult(next: Result): void {
