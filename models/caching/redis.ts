@@ -44,6 +44,7 @@ export const redis: Model<Redis> = {
     },
     'wait-timeout': (state, { session, wait }, ctx) => endWait(state, session, wait, ctx),
   },
+  roles: (_, nodes) => ({ primary: 'the primary', replica: nodes > 1 && 'the replicas' }),
   selectors: {
     primary: (nodes) => primaryOf(nodes),
     leader: (nodes) => primaryOf(nodes),

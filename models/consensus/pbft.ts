@@ -9,7 +9,7 @@
 import { demand, electsLeader, type Model, needsEqualReplies } from '../../src/model/index.js';
 import { withCapacity } from '../kit/capacity.js';
 import { emptyMachine, entriesOf, machineEntries, OPERATIONS } from '../kit/key-value.js';
-import { leaderSelectors } from '../kit/leaders.js';
+import { leaderRoles, leaderSelectors } from '../kit/leaders.js';
 import { withMessageCost } from '../kit/message-cost.js';
 import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { measures } from '../kit/raft/types.js';
@@ -53,6 +53,7 @@ const protocol: Model<Pbft> = {
   // Twins may use up the f faulty nodes, so no other node may fail for good.
   assumes: () => ({ never: ['crash', 'message-altered', 'record-lost'], goneMax: 0 }),
   selectors: leaderSelectors(({ view }: State) => view),
+  roles: leaderRoles,
   entries: machineEntries,
   contents: ({ machine }) => entriesOf(machine),
   quorum: (_, nodes) => quorumOf(nodes),

@@ -24,7 +24,7 @@ import type { EngineSettings } from '../kit/engine/params.js';
 import { recordsInCommand, withEngine } from '../kit/engine/store.js';
 import { fencedBy } from '../kit/fencing.js';
 import { entriesOf, machineEntries, OPERATIONS } from '../kit/key-value.js';
-import { leaderSelectors } from '../kit/leaders.js';
+import { leaderRoles, leaderSelectors } from '../kit/leaders.js';
 import { majorityOf } from '../kit/majority.js';
 import { MESSAGE_SIZE_EVENTS, rejectsSize } from '../kit/message-size.js';
 import { PROTOCOL_STATE } from '../kit/protocol-state.js';
@@ -118,6 +118,7 @@ const store: Model<Raft> = {
   shutDown: (state, ctx) => !state.etcd?.waiting.size && handOver(state, ctx),
   bytes,
   selectors: leaderSelectors(({ term }: State) => term),
+  roles: leaderRoles,
   entries: machineEntries,
   contents: ({ machine }) => entriesOf(machine),
   replicas,

@@ -8,7 +8,7 @@ import {
   type Request,
   takesFirstLeader,
 } from '../../src/model/index.js';
-import { leaderSelectors } from '../kit/leaders.js';
+import { leaderRoles, leaderSelectors } from '../kit/leaders.js';
 import { LocalLog } from '../kit/local-log.js';
 import { majorityOf } from '../kit/majority.js';
 import { logHandlers, ReplicatedLog, type StateMachine } from '../kit/replicated-log.js';
@@ -49,6 +49,7 @@ export const locks: Model<Locks> = {
     like === KUBERNETES ? [] : ['a client finds a lock taken', 'a lock is freed by the end of its lease'],
   assumes: (p) => ({ clockDriftMax: p.driftBound / 2, lease: leaseOf(p) + p.expiryCheck }),
   selectors: leaderSelectors(({ log }: State) => log!.term),
+  roles: (p, nodes) => (p.replication === 'independent' ? {} : leaderRoles(p, nodes)),
   demand: {
     request: (p, load) =>
       p.replication === 'independent' ? demand.needs(majorityOf(load.nodes)) : majorityCommit(load),

@@ -255,6 +255,7 @@ const store: Model<Database> = {
     ...recoveryHandlers,
   },
   bytes,
+  roles: (_, nodes) => ({ primary: 'the primary', replica: nodes > 1 && 'the replicas' }),
   selectors: {
     primary: (nodes) => primaryOf(nodes).map(({ id }) => id),
     replica: (nodes) => nodes.flatMap(({ id, state }) => (state && state.leader === undefined ? [id] : [])),

@@ -19,3 +19,9 @@ export const leaderSelectors = <State extends { readonly role: string }>(
   follower: (nodes) =>
     nodes.filter(({ state }) => state !== undefined && state.role !== 'leader').map(({ id }) => id),
 });
+
+/** The names of these selectors, for the `roles` of a model. */
+export const leaderRoles = (_params: unknown, nodes: number) => ({
+  leader: 'the leader',
+  follower: nodes > 1 && 'the followers',
+});

@@ -7,7 +7,7 @@
  */
 
 import { delivers, enqueues, type Model } from '../../src/model/index.js';
-import { leaderSelectors } from '../kit/leaders.js';
+import { leaderRoles, leaderSelectors } from '../kit/leaders.js';
 import { logHandlers } from '../kit/replicated-log.js';
 import { broker } from './contract.js';
 import { COMMANDS } from './queue/admin.js';
@@ -71,6 +71,7 @@ export const queue: Model<Broker> = {
     broker({ commands: COMMANDS, subscriptions: subscriptionsOf, held }),
   ],
   selectors: leaderSelectors(({ term }: State) => term),
+  roles: leaderRoles,
   demand: { request: queueDemand },
   init: (_durable, ctx) => start(ctx),
   before: forgetEffects,

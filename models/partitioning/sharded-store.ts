@@ -145,6 +145,7 @@ const withoutEngine = withCapacityParams<ShardedStore>({
     return 'bytes' in message ? 64 + message.bytes : 256;
   },
   router,
+  roles: () => ({ coordinator: 'the coordinator' }),
   selectors: {
     coordinator: (nodes) => nodes.slice(0, 1).map(({ id }) => id),
     owner: having((state) => [...state.slots.values()].some(({ tenure }) => tenure !== undefined)),

@@ -107,6 +107,7 @@ const withoutEngine = withCapacityParams<Chain>({
     },
   },
   bytes: (message) => (message.kind === 'forward' ? 64 + 64 * message.entries.length : 64),
+  roles: () => ({ master: 'the master', head: 'the head', tail: 'the tail' }),
   selectors: {
     master: (nodes) => nodes.slice(0, 1).map(({ id }) => id),
     head: (nodes) => latest(nodes)?.chain.slice(0, 1) ?? [],

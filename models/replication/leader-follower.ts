@@ -21,7 +21,7 @@ import { params } from '../kit/leader-follower/params.js';
 import { respondToReads } from '../kit/leader-follower/reads.js';
 import { assumes, sometimes } from '../kit/leader-follower/testing.js';
 import { type LeaderFollower, measures, RULES, type State } from '../kit/leader-follower/types.js';
-import { leaderSelectors } from '../kit/leaders.js';
+import { leaderRoles, leaderSelectors } from '../kit/leaders.js';
 import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { replayAfter } from '../kit/replay.js';
 import { withReplay } from '../kit/replayed-log.js';
@@ -84,6 +84,7 @@ const store: Model<LeaderFollower> = {
   on: handlers,
   bytes,
   selectors: leaderSelectors(({ epoch }: State) => epoch),
+  roles: leaderRoles,
   entries: machineEntries,
   contents: ({ machine }) => entriesOf(machine),
   assumes,

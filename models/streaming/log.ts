@@ -14,6 +14,7 @@ import {
   type NodeView,
   type Router,
 } from '../../src/model/index.js';
+import { leaderRoles } from '../kit/leaders.js';
 import { MESSAGE_SIZE_EVENTS, rejectsSize } from '../kit/message-size.js';
 import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { broker } from '../messaging/api.js';
@@ -96,6 +97,7 @@ export const log: Model<Log> = {
       held: () => [],
     }),
   ],
+  roles: leaderRoles,
   selectors: {
     leader: (nodes) =>
       nodes.filter(({ id, state }) => state && id === firstLeader(nodes)).map(({ id }) => id),

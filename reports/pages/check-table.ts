@@ -1,9 +1,13 @@
 /** Expectations as a table. */
 
 import { checkText } from './overview.js';
-import { answerText, type Block, blocksOf, capped, table, verdictCell } from './page.js';
+import { answerText, type Block, blocksOf, type Cell, type Check, capped, table, verdictCell } from './page.js';
 
 type Other = Exclude<Block, { kind: 'check' }>;
+
+/** A bound whose checks ended early has not passed. */
+export const checkCell = ({ verdict, isCutShort }: Pick<Check, 'verdict' | 'isCutShort'>): Cell =>
+  isCutShort ? { text: 'met so far' } : verdictCell(verdict);
 
 /** Replaces the checks by one table, in the place of the first. The answer then does not restate them. */
 export function withCheckTable(blocks: readonly Block[]): Other[] {
@@ -12,7 +16,7 @@ export function withCheckTable(blocks: readonly Block[]): Other[] {
   const rows = checks.map((check) => [
     checkText(check),
     ...(check.sides?.map((side) => (side ? verdictCell(side.verdict, { small: side.observed }) : '–')) ?? [
-      verdictCell(check.verdict),
+      checkCell(check),
       check.observed,
     ]),
   ]);

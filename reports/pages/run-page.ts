@@ -32,8 +32,8 @@ import {
   right,
   table,
   titled,
-  verdictCell,
 } from './page.js';
+import { checkCell } from './check-table.js';
 import { reproduce } from './reproduce.js';
 import { resourceBlocks } from './resources.js';
 import { runOverview, verdictOverview } from './run-overview.js';
@@ -207,7 +207,10 @@ function expectations({ result }: ReportData): Block[] {
     table(
       ['Expectation', 'Verdict', 'Observed', right('Checked', 0), left('Not passed in', 0)],
       result.expectations.map((row) =>
-        evaluatedRow({ ...row, observed: row.observed + caveatText(row) }, verdictCell(row.verdict)),
+        evaluatedRow(
+          { ...row, observed: row.observed + caveatText(row) },
+          checkCell(row),
+        ),
       ),
     ),
     note('Checked: the number of operations or checks behind the verdict, summed over all runs.'),

@@ -373,6 +373,11 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly selectors?: Readonly<
     Record<string, (nodes: readonly NodeView<T['state']>[]) => readonly NodeId[]>
   >;
+  /**
+   * The selectors that match some node for as long as the group is healthy, each with its name in a sentence, as in
+   * `{ leader: 'the leader', follower: nodes > 1 && 'the followers' }`. The browser page offers them as targets of faults.
+   */
+  readonly roles?: (params: SettingsOf<P>, nodes: number) => Readonly<Record<string, string | false>>;
   /** Creates the initial router of a client. Clients can use `balance: by-key` only if the model defines this. */
   readonly router?: (
     group: Pick<Context<T>, 'params' | 'members' | 'name' | 'address' | 'controlPlane'>,

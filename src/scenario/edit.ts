@@ -1,6 +1,6 @@
 /** Changes the text of a scenario file. Text that is not valid YAML stays as it is. */
 import { isCollection, parseDocument } from 'yaml';
-import { type Node, readDocument } from '../language/document.js';
+import { entriesIn, type Node, readDocument } from '../language/document.js';
 import { printDocument } from '../language/print-document.js';
 import { applySettings, inheritedList, nodeIn, type Override } from './settings.js';
 import { withoutKeys } from './sharing/keys.js';
@@ -109,6 +109,58 @@ export function withFault(text: string, fault: string): string {
   const empty = /^(faults:) *(\[ *\])? *$/m;
   if (others.length === 0 && empty.test(text)) return text.replace(empty, () => `faults:\n  - ${fault}`);
   return rewritten(text, [{ path: 'faults', value: `[${[...others, fault].join(', ')}]` }]);
+}
+
+/**
+ * Removes a key or a list item, and each parent that becomes empty. Other comments and the layout are preserved,
+ * unless the value is shared through an alias.
+ */
+export function withoutValue(text: string, path: string): string {
+  const root = nodeAt(text, '');
+  const keys = path.split('.');
+  const parentPath = keys.slice(0, -1).join('.');
+  const parent = nodeAt(text, parentPath);
+  if (root === undefined || parent === undefined || nodeIn(root, path) === undefined) return text;
+  const starts = new Map(
+    parent.kind === 'list'
+      ? parent.items.map(({ offset }, i) => [String(i), offset])
+      : entriesIn(parent).map(({ key, keyOffset }) => [key, keyOffset]),
+  );
+  if (starts.size === 1 && parentPath !== '') return withoutValue(text, parentPath);
+  const rest = removed(root, keys);
+  const expected = JSON.stringify(dataOf(rest));
+  const isCorrect = (edited: string) =>
+    [nodeAt(edited, '')].some((node) => node && JSON.stringify(dataOf(node)) === expected);
+  return (
+    cuts(text, starts.get(keys.at(-1)!)!)
+      .take(CUTS_MAX)
+      .find(isCorrect) ?? printDocument(rest)
+  );
+}
+
+const CUTS_MAX = 100;
+
+/** Nodes do not record where they end, so this yields the text without ever longer parts from `start` on. */
+function* cuts(text: string, start: number): Generator<string> {
+  const before = text.slice(0, start);
+  const beforeLine = before.replace(/(?<=^|\n)[ -]*$/, '');
+  for (const { 0: mark, index } of text.slice(start).matchAll(/\n|,\s*| *[\]}]|$/g)) {
+    const after = text.slice(start + index + mark.length);
+    if (mark[0] === ',') yield before + after;
+    else if (mark.trim() !== '') yield before.replace(/,\s*$/, '') + mark + after;
+    else if (beforeLine !== before || /(^|\n)$/.test(before)) yield beforeLine + after;
+  }
+}
+
+function removed(node: Node, [key, ...below]: readonly string[]): Node {
+  const remaining = (child: Node) => (below.length === 0 ? [] : [removed(child, below)]);
+  if (node.kind === 'scalar') return node;
+  if (node.kind === 'list')
+    return { ...node, items: node.items.flatMap((item, i) => (String(i) === key ? remaining(item) : item)) };
+  const entries = node.entries.flatMap((entry) =>
+    entry.key === key ? remaining(entry.value).map((value) => ({ ...entry, value })) : entry,
+  );
+  return { ...node, entries };
 }
 
 function nodeAt(text: string, path: string): Node | undefined {

@@ -30,6 +30,13 @@ export const respond = hitsNodes<Respond>({
   example: 'respond: origin, status: 503',
   hits: `The ${ORIGIN} nodes whose responses are replaced during the fault. If several such faults overlap, the one that started last applies. Hunts generate this fault only if it is listed under "kinds".`,
   hitsModel: ORIGIN,
+  presets: [
+    {
+      label: 'Status 503',
+      needs: 'requests',
+      action: (nodes) => ({ kind: 'respond', nodes, ...PLAIN, status: 503 }),
+    },
+  ],
   fields: {
     status: { kind: 'count', min: 200, max: 599, default: 200, doc: 'The HTTP status.' },
     headers: {

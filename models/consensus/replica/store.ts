@@ -15,7 +15,7 @@ import {
 import { withCapacity } from '../../kit/capacity.js';
 import { fencedBy } from '../../kit/fencing.js';
 import { entriesOf, machineEntries, OPERATIONS } from '../../kit/key-value.js';
-import { leaderSelectors } from '../../kit/leaders.js';
+import { leaderRoles, leaderSelectors } from '../../kit/leaders.js';
 import { majorityOf } from '../../kit/majority.js';
 import { withMessageCost } from '../../kit/message-cost.js';
 import { PROTOCOL_STATE } from '../../kit/protocol-state.js';
@@ -60,6 +60,7 @@ export function replicatedStore<T extends Monitored & { readonly state: Replica 
     rules: ['agreement'],
     protocolState: PROTOCOL_STATE,
     selectors: leaderSelectors(term),
+    roles: leaderRoles,
     entries: machineEntries,
     contents: ({ machine }: Replica) => entriesOf(machine),
     quorum: (_, replicas) => majorityOf(replicas),

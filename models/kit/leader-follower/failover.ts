@@ -8,6 +8,7 @@
  */
 
 import type { NodeId, Received } from '../../../src/model/index.js';
+import { epochAt, lastIndexOf } from '../durable-log.js';
 import { majorityOf } from '../majority.js';
 import { armDetector } from './detector.js';
 import { enterEpoch } from './follower.js';
@@ -126,7 +127,9 @@ export function onPromote(state: State, epoch: number, ctx: Ctx): void {
 }
 
 function beginToLead(state: State, ctx: Ctx): void {
-  if (state.highest > ctx.members.length) ctx.sometimes('a follower is promoted');
+  // A leader that restarts before it is replaced wins an election too, but its log then ends in its own epoch.
+  const resumes = state.led > 0 && state.led === epochAt(state, lastIndexOf(state));
+  if (state.highest > ctx.members.length && !resumes) ctx.sometimes('a follower is promoted');
   state.led = state.epoch;
   storeEpochs(state, ctx);
   lead(state, ctx);

@@ -38,13 +38,13 @@ export async function pageWith({ advice }: PageOptions, packed?: PackedFile): Pr
     section,
     file: `${name}.yaml`,
     text: text(title, `${name}.yaml`),
-    data: [],
   }));
-  const starts = packed ? [{ title: packed.file, section: 'Your file', ...packed }, ...examples] : examples;
+  const files = examples.map(({ file, text }): PackedFile => ({ file, text, data: [] }));
+  const original = packed ?? files[0]!;
   const preview: Reply[] = [];
   let parts: readonly Part[] = [];
   for await (const reply of replies({
-    ...starts[0]!,
+    ...original,
     task: 'preview',
     fromLink: false,
     version: version(),
@@ -52,12 +52,12 @@ export async function pageWith({ advice }: PageOptions, packed?: PackedFile): Pr
     if (reply.kind === 'read') parts = reply.outline.parts;
     preview.push(reply.kind === 'read' ? { ...reply, outline: { ...reply.outline, parts: [] } } : reply);
   }
-  const titles = starts.map(({ title, section }) => ({ title, section }));
-  const opened: Opened = { original: starts[0]!, starts: titles, preview, advice };
+  const titles = examples.map(({ title, section }) => ({ title, section }));
+  const opened: Opened = { original, isOwn: packed !== undefined, examples: titles, preview, advice };
   const json = JSON.stringify(opened).replaceAll('<', '\\u003c');
   return (await emptyPage())
     .replace('id="opened">null', () => `id="opened">${json}`)
-    .replace('id="examples"></script>', () => filled('examples', starts.slice(1)))
+    .replace('id="examples"></script>', () => filled('examples', files))
     .replace('id="outlined"></script>', () => filled('outlined', parts));
 }
 

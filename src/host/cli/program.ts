@@ -463,7 +463,7 @@ program
   .argument('<file>', 'the file to write, such as my-design.yaml')
   .option(
     '--template <name>',
-    'the system to start from: web-stack (the default), service, balancer, cache, store, work-queue, transactions, retry-storm, or a design or outage from scenarios/README.md, such as chat',
+    'the system to start from: web-stack (the default), service, balancer, cache, store, quorums, consistent-hashing, work-queue, transactions, retry-storm, or a design or outage from scenarios/README.md, such as chat',
   )
   .option('--model <name>', 'create a scenario that tests this model, instead of using a template')
   .action(lazily(async () => (await import('./commands/new.js')).create));

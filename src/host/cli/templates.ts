@@ -131,7 +131,7 @@ expect:
 `,
   },
   store: {
-    title: 'A replicated store',
+    title: 'A store replicated with Raft',
     text: (
       name,
     ) => `# Raft elects a new leader when the old one is partitioned. Set the parameter reads: stale to see a stale read.
@@ -164,6 +164,82 @@ faults:
 expect:
   - linearizable(app)
   - availability(app) > 80%
+`,
+  },
+  quorums: {
+    title: 'Read and write quorums',
+    text: (
+      name,
+    ) => `# Each key has three replicas. With r + w > 3, every read quorum overlaps every write quorum.
+# Set r: 1 and w: 1 to see a client miss its own write.
+name: ${name}
+question: Do clients read their own writes while one of three replicas is cut off?
+duration: 20s
+runs: 3
+
+nodes:
+  db:
+    model: replication/leaderless
+    count: 3
+    params: { r: 2, w: 2 }
+
+network:
+  latency: lognormal(p50=1ms, p99=5ms)
+
+clients:
+  app:
+    count: 5
+    target: db
+    balance: random
+    arrivals: closed(exponential(50ms))
+    operations: { read: 50%, write: 50% }
+    keys: uniform(20)
+    timeout: 1s
+
+faults:
+  - { at: 5s, for: 5s, partition: 'split(db/1, others(db/1))' }
+
+expect:
+  - read-your-writes(app)
+`,
+  },
+  'consistent-hashing': {
+    title: 'Consistent hashing when a node joins',
+    text: (
+      name,
+    ) => `# A sixth node joins a hash ring, and ideally takes a sixth of the keys. Try partitioner: modulo.
+name: ${name}
+question: Do fewer than half of the keys move when a node joins?
+duration: 20s
+runs: 3
+
+nodes:
+  store:
+    model: partitioning/sharded-store
+    count: 7 # A coordinator, five members and a spare node.
+    params:
+      partitioner: ring
+      initialMembers: 5
+      slots: 256
+      service: exponential(2ms)
+
+network: { latency: 0.5ms }
+
+clients:
+  app:
+    target: store
+    balance: by-key
+    arrivals: poisson(200/s)
+    operations: { read: 60%, write: 40% }
+    keys: uniform(1000)
+    timeout: 1s
+
+faults:
+  - { at: 8s, request: coordinator(store), f: change-membership, nodes: 'others(store/1)' }
+
+expect:
+  - mean(store.moved) < 50%
+  - linearizable(app)
 `,
   },
   'work-queue': {

@@ -3,21 +3,18 @@
  *
  * The fragment is that of a link. The history entry has the rest, which a reload preserves but a link does not carry.
  */
-import type { PackedFile } from '../../scenario/source.js';
-import { fragmentOf, PREFIX, textOf } from './link.js';
+import { fragmentOf, PREFIX, textOf, variedOf } from './link.js';
+import type { Design } from './messages.js';
 
 interface Entry {
   readonly file: string;
   readonly hasData: boolean;
-  readonly varied: readonly string[];
   /** The text that the page embedded when the entry was written. */
   readonly original: string;
 }
 
 export interface Found {
-  readonly design: PackedFile;
-  /** The paths that controls have changed. */
-  readonly varied: readonly string[];
+  readonly design: Design;
   /** The design is from elsewhere, was edited in this tab, or was edited before the page got another file. */
   readonly kind: 'link' | 'edit' | 'superseded';
 }
@@ -30,7 +27,7 @@ const BURST_MAX = 30;
 const INTERVAL_MS = 500;
 
 /** @param original the file that the page opens if the address has no fragment */
-export function createAddress(original: PackedFile) {
+export function createAddress(original: Design) {
   /** Writes the latest design. It is set for as long as the address lacks that design. */
   let unwritten: (() => Promise<void>) | undefined;
   let timer: number | undefined;
@@ -40,12 +37,12 @@ export function createAddress(original: PackedFile) {
   // The design is too large for the address, or its turn has not come.
   addEventListener('beforeunload', (event) => unwritten && event.preventDefault());
 
-  function writer(design: PackedFile, varied: Iterable<string>, needsFragment: boolean) {
-    const { file, data, text } = design;
-    const entry: Entry = { file, hasData: data.length > 0, varied: [...varied], original: original.text };
+  function writer(design: Design, needsFragment: boolean) {
+    const { file, data, text, varied } = design;
+    const entry: Entry = { file, hasData: data.length > 0, original: original.text };
     const write = async (): Promise<void> => {
       paidAtMs = Math.max(paidAtMs, performance.now()) + INTERVAL_MS;
-      const fragment = needsFragment ? await fragmentOf(text) : '';
+      const fragment = needsFragment ? await fragmentOf(text, varied) : '';
       if (unwritten !== write) return;
       history.replaceState(entry, '', location.href.split('#')[0] + fragment);
       // Chromium ignores a change that it does not allow, where other browsers throw.
@@ -58,15 +55,15 @@ export function createAddress(original: PackedFile) {
 
   return {
     /** The original gets no fragment, so that a reload or a bookmark shows its latest version. */
-    keep(design: PackedFile, varied: Iterable<string>): void {
-      const write = writer(design, varied, design.text !== original.text || design.file !== original.file);
+    keep(design: Design): void {
+      const write = writer(design, !isSame(design, original));
       const attempt = () => write().catch(() => undefined);
       const waitMs = paidAtMs - BURST_MAX * INTERVAL_MS - performance.now();
       if (waitMs > 0) timer = setTimeout(attempt, waitMs);
       else attempt();
     },
     /** Makes the address a link to the design at once. Rejects if the design is too large. */
-    link: (design: PackedFile, varied: Iterable<string>): Promise<void> => writer(design, varied, true)(),
+    link: (design: Design): Promise<void> => writer(design, true)(),
     /** Returns the design in the address, if there is one. Rejects with the reason if it cannot be read. */
     async read(): Promise<Found | undefined> {
       clearTimeout(timer);
@@ -74,13 +71,14 @@ export function createAddress(original: PackedFile) {
       if (!location.hash.startsWith(PREFIX)) return undefined;
       const entry: Entry | null = history.state;
       const text = await textOf(location.hash);
-      if (entry === null)
-        return { design: { file: 'design.yaml', text, data: [] }, varied: [], kind: 'link' };
+      const varied = variedOf(location.hash);
+      if (entry === null) return { design: { file: 'design.yaml', text, data: [], varied }, kind: 'link' };
       return {
-        design: { file: entry.file, text, data: entry.hasData ? original.data : [] },
-        varied: entry.varied,
+        design: { file: entry.file, text, data: entry.hasData ? original.data : [], varied },
         kind: entry.original === original.text ? 'edit' : 'superseded',
       };
     },
   };
 }
+
+const isSame = (a: Design, b: Design): boolean => a.text === b.text && a.file === b.file;

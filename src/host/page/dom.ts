@@ -39,13 +39,6 @@ export function refill(parent: Element, children: readonly Child[]): void {
   controls()[focused]?.focus({ preventScroll: true });
 }
 
-/** Shows a message at the bottom of the page, where screen readers announce it. An empty text removes it. */
-export function notify(text: string): void {
-  byId('notice').replaceChildren(
-    ...(text === '' ? [] : [text, button('×', () => notify(''), { 'aria-label': 'Close' })]),
-  );
-}
-
 /** Decompresses the part of the page that the element with this id contains. */
 export const part = (id: string): Response => new Response(inflated(fromBase91(byId(id).textContent)));
 

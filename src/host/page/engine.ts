@@ -3,9 +3,8 @@
  * the other stays free to parse the next edit and to compute a quick preview.
  */
 
-import type { PackedFile } from '../../scenario/source.js';
 import { workerAddress } from './dom.js';
-import type { Reply } from './messages.js';
+import type { Design, Reply } from './messages.js';
 import { createWorker } from './worker.js';
 
 /**
@@ -30,10 +29,10 @@ export async function createEngine(receive: (reply: Reply) => void, advice = fal
   });
   return {
     stop: thorough.stop,
-    run(file: PackedFile, fromLink: boolean, varied: readonly string[]): void {
+    run(design: Design, fromLink: boolean): void {
       wantsPreview = true;
-      quick.run({ ...file, fromLink, varied, task: 'preview' });
-      thorough.run({ ...file, fromLink, varied, advice, task: 'runs' });
+      quick.run({ ...design, fromLink, task: 'preview' });
+      thorough.run({ ...design, fromLink, advice, task: 'runs' });
     },
   };
 }

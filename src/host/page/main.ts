@@ -5,16 +5,16 @@
  */
 
 import { withMix } from '../../experiment/search/sensitivity/inputs.js';
-import { withFault, withFaultTime, withValue } from '../../scenario/edit.js';
+import { withFault, withFaultTime, withoutValue, withValue } from '../../scenario/edit.js';
 import { copiesAfter, type Override, valuesIn, withInherited } from '../../scenario/settings.js';
-import type { PackedFile } from '../../scenario/source.js';
 import { createAddress } from './address.js';
-import { byId, html, notify, part, runScript } from './dom.js';
+import { byId, part, runScript } from './dom.js';
 import { createEngine } from './engine.js';
 import { PREFIX } from './link.js';
-import type { Answer, Metrics, Opened, Outline, Reply } from './messages.js';
-import { save } from './save.js';
+import type { Answer, Design, Metrics, Opened, Outline, PlannedFault, Reply } from './messages.js';
 import { showAnswer, showNoVerdict, showPendingChecks, showQuestion } from './view/answer.js';
+import { connectFiles } from './view/files.js';
+import { notify } from './view/notice.js';
 import { connectPanels } from './view/panels.js';
 import { createRemedies } from './view/remedies.js';
 import { createResults } from './view/results.js';
@@ -24,28 +24,37 @@ import { createSystem } from './view/system.js';
 /** The scenario is rerun after the user has stopped typing for this long. */
 const TYPING_MS = 300;
 
-const { original, starts, preview, advice }: Opened = JSON.parse(byId('opened').textContent);
+const opened: Opened = JSON.parse(byId('opened').textContent);
+const { original, preview, advice } = opened;
 let design = original;
-/** The paths that controls have changed since the design was opened. */
-let varied = new Set<string>();
 let typing: number | undefined;
+/** Counts the gestures, such as the drags of sliders. Undo reverts all the changes of one. */
+let gestures = 0;
 let outline: Outline | undefined;
+/** Those who wait for the parser to read the current design. It is `undefined` once the parser has replied. */
+let waiting: (() => void)[] | undefined;
+let ineffective: readonly string[] = [];
 /** The latest result of the current design, unless there is only a preview. */
 let latest: Answer | Metrics | undefined;
 
 const address = createAddress(original);
 const results = createResults();
-const showRemedies = createRemedies((text) => load({ ...design, text }));
+const showRemedies = createRemedies(edit);
 const status = createStatus(() => load(design), stop);
-const system = createSystem(change, (fault, firstAt) => {
-  const text = withFault(withFaultTime(design.text, firstAt), fault);
-  const isAdded = text !== design.text;
-  load({ ...design, text });
-  notify(
-    isAdded
-      ? `Added to the scenario: ${fault}`
-      : 'No fault was added, because the scenario is not valid YAML.',
-  );
+const system = createSystem({ change, add: addFault, remove: removeFault });
+const showFiles = connectFiles(opened, {
+  current: () => design,
+  open(next) {
+    system.outdateFaults();
+    load(next);
+  },
+  link: () => address.link(design),
+  async ineffective() {
+    // Only controls leave settings without effect.
+    if (!design.varied?.length) return [];
+    if (waiting) await new Promise<void>((resume) => waiting!.push(resume));
+    return ineffective;
+  },
 });
 /** The workers and the editor start only after the whole page has loaded and the first results have been painted. */
 const loaded = new Promise((resolve) =>
@@ -54,9 +63,10 @@ const loaded = new Promise((resolve) =>
 const engine = loaded.then(() => createEngine(receive, advice));
 const editor = loaded.then(() => runScript('editor-script')).then(() => editorScript.createEditor(typed));
 
-function typed(text: string): void {
-  design = { ...design, text };
-  address.keep(design, varied);
+function typed(next: Design): void {
+  design = next;
+  address.keep(design);
+  system.outdateFaults();
   outdate();
   clearTimeout(typing);
   typing = setTimeout(() => run(design), TYPING_MS);
@@ -64,34 +74,54 @@ function typed(text: string): void {
 
 function change(settings: readonly Override[]): void {
   const values = withInherited(valuesIn(design.text, []), copiesAfter(design.text, []));
-  for (const { path } of settings) varied.add(path);
   const text = settings.flatMap((setting) => withMix(setting, values)).reduce(withValue, design.text);
-  load({ ...design, text });
+  edit(
+    text,
+    settings.map(({ path }) => path),
+    gestures,
+  );
 }
 
-function open(next: PackedFile): void {
-  varied.clear();
-  load(next);
+function addFault(fault: string, firstAt: string): void {
+  const text = withFault(withFaultTime(design.text, firstAt), fault);
+  const isAdded = text !== design.text;
+  edit(text, []);
+  notify(
+    isAdded
+      ? `Added to the scenario: ${fault}`
+      : 'No fault was added, because the scenario is not valid YAML.',
+  );
 }
 
-function load(next: PackedFile): void {
-  address.keep(next, varied);
-  run(next);
+function removeFault({ path }: PlannedFault): void {
+  edit(withoutValue(design.text, path), ['faults']);
 }
 
-function run(next: PackedFile, fromLink = false): void {
+/** Replaces the text on behalf of a control, which has changed the values at these paths. */
+function edit(text: string, changed: readonly string[], gesture?: number): void {
+  load({ ...design, text, varied: [...new Set([...(design.varied ?? []), ...changed])] }, gesture);
+}
+
+function load(next: Design, gesture?: number): void {
+  address.keep(next);
+  run(next, false, gesture);
+}
+
+function run(next: Design, fromLink = false, gesture?: number): void {
   design = next;
   clearTimeout(typing);
   typing = undefined;
-  engine.then((ready) => ready.run(design, fromLink, [...varied]));
-  editor.then(({ show }) => show(design.text));
+  engine.then((ready) => ready.run(design, fromLink));
+  editor.then(({ show }) => show(next, gesture));
   notify('');
-  document.title = `${design.file} – Foretell`;
   outdate();
 }
 
 function outdate(): void {
   latest = undefined;
+  waiting ??= [];
+  document.title = `${design.file} – Foretell`;
+  showFiles(design);
   document.body.dataset.stage = 'stale';
   results.outdate();
   showRemedies(design.text);
@@ -103,11 +133,13 @@ function receive(reply: Reply): void {
   // While the user types, replies still describe the previous text.
   if (typing !== undefined) return;
   if (reply.kind === 'invalid') {
+    parsed([]);
     editor.then(({ mark }) => mark(reply.problems));
     status.idle('Not run.');
     showNoVerdict('Not run', 'The scenario has errors. Select an error to go to its line.');
   } else if (reply.kind === 'read') {
     outline = reply.outline;
+    parsed(outline.ineffective);
     editor.then(({ mark }) => mark([]));
     showQuestion(outline);
     system.showOutline(outline);
@@ -121,6 +153,12 @@ function receive(reply: Reply): void {
     latest = reply;
     showAnswer(reply, true);
   } else end(reply.why);
+}
+
+function parsed(paths: readonly string[]): void {
+  ineffective = paths;
+  for (const resume of waiting ?? []) resume();
+  waiting = undefined;
 }
 
 function showMetrics(metrics: Metrics): void {
@@ -154,61 +192,32 @@ function stop(): void {
 async function followAddress(): Promise<void> {
   try {
     const found = await address.read();
-    if (found === undefined) {
-      varied.clear();
-      run(original);
-    } else if (found.kind === 'superseded') {
+    if (found === undefined) run(original);
+    else if (found.kind === 'superseded') {
       offerToUndo(found.design);
-      open(original);
+      load(original);
       notify(`${original.file} has changed, and this is its new version. Undo restores the previous design.`);
     } else {
       if (found.kind === 'edit') offerToUndo(original);
-      varied = new Set(found.varied);
       run(found.design, found.kind === 'link');
     }
   } catch (error) {
-    open(original);
+    load(original);
     notify(`The link cannot be opened: ${(error as Error).message}. Showing ${design.file} instead.`);
   }
 }
 
-/** Puts a text into the editor's history, ahead of the design that is shown next. */
-function offerToUndo({ text }: PackedFile): void {
-  editor.then(({ show }) => show(text));
+/** Puts a design into the editor's history, ahead of the one that is shown next. */
+function offerToUndo(earlier: Design): void {
+  editor.then(({ show }) => show(earlier));
 }
 
-async function share(): Promise<void> {
-  const files = design.data.map(([path]) => path).filter((path) => design.text.includes(path));
-  if (files.length > 0) throw new Error(`a link cannot include ${files.join(', ')}; send this page instead`);
-  await address.link(design, varied);
-  const isCopied = await navigator.clipboard?.writeText(location.href).then(
-    () => true,
-    () => false,
-  );
-  notify(
-    `The link is ${isCopied ? 'copied' : 'in the address bar'}. The part after # contains the scenario, and works with any copy of this page.`,
-  );
-}
-
-const choice = byId<HTMLSelectElement>('starts');
-for (const label of new Set(starts.map(({ section }) => section))) {
-  const options = starts.flatMap(({ title, section }, i) =>
-    section === label ? [html('option', { value: String(i) }, title)] : [],
-  );
-  choice.append(html('optgroup', { label }, ...options));
-}
-// Keep the data files when switching templates, because Undo can restore the scenario that needs them.
-choice.onchange = async () => {
-  const index = Number(choice.value);
-  const files: readonly PackedFile[] = [original, ...(await part('examples').json())];
-  open({ ...files[index]!, data: original.data });
-};
 byId('undo').onclick = () => editor.then(({ undo }) => undo());
-byId('save').onclick = () => save(design.file, design.text);
-byId('share').onclick = () =>
-  share().catch((error: Error) => notify(`No link was created: ${error.message}.`));
+for (const type of ['pointerdown', 'change']) addEventListener(type, () => gestures++);
 addEventListener('hashchange', followAddress);
 connectPanels();
+// An edit before the first run must be undone to the page's own design.
+if (!location.hash.startsWith(PREFIX)) offerToUndo(original);
 const first = location.hash.startsWith(PREFIX) ? [] : preview;
 for (const reply of first) receive(reply);
 const embedded = outline;

@@ -7,12 +7,20 @@ import type { Problem } from '../../language/problem.js';
 import type { Override } from '../../scenario/settings.js';
 import type { PackedFile } from '../../scenario/source.js';
 
+/** Everything that decides the page's result. Undo, the address and a saved page all keep it whole. */
+export interface Design extends PackedFile {
+  /** The paths that controls have changed. The parser accepts settings that have no effect because of these changes. */
+  readonly varied?: readonly string[];
+}
+
 /** The data that `foretell open` embeds in the page. */
 export interface Opened extends Pick<Request, 'advice'> {
   /** The scenario that the page opens. */
-  readonly original: PackedFile;
-  /** The user's file, if there is one, and the templates. The part `examples` has the files of all but the first. */
-  readonly starts: readonly { readonly title: string; readonly section: string }[];
+  readonly original: Design;
+  /** Whether that scenario is the user's, and not one of the examples. */
+  readonly isOwn: boolean;
+  /** The part `examples` has their files, in the same order. */
+  readonly examples: readonly { readonly title: string; readonly section: string }[];
   /**
    * The replies to a preview of the first scenario, shown while the workers start. The first paint does not need the
    * outline's `parts`, so they are compressed in the part `outlined`.
@@ -26,12 +34,10 @@ export interface Sent {
   readonly request: Request;
 }
 
-export interface Request extends PackedFile {
+export interface Request extends Design {
   readonly task: 'preview' | 'runs';
   /** Whether the scenario came from a link. A large scenario from a link is not run automatically. */
   readonly fromLink: boolean;
-  /** The paths that controls have changed. The parser accepts settings that have no effect because of these changes. */
-  readonly varied?: readonly string[];
   /** Whether to search for a remedy if the file's runs fail. */
   readonly advice?: boolean | undefined;
 }
@@ -58,13 +64,40 @@ export interface Outline {
   readonly expectations: readonly string[];
   /** The client groups, the node groups, the calls between them, and the network. */
   readonly parts: readonly Part[];
-  readonly faults: readonly ParameterGroup[];
-  /** The duration, if the file states it. */
-  readonly duration_s: number | undefined;
+  readonly faults: readonly PlannedFault[];
+  readonly offers: FaultOffers;
+  /** The settings that controls have left without effect. The command line refuses a file that has them. */
+  readonly ineffective: readonly string[];
   /** The values that the load slider scales: all arrival rates or, if there are none, the numbers of clients. */
   readonly load: readonly Override[];
   /** With daily traffic, the combined rate at the daily peak divided by its mean. */
   readonly peakFactor?: number;
+}
+
+export interface PlannedFault extends ParameterGroup {
+  readonly path: string;
+}
+
+/** The faults that can be added to the scenario. */
+export interface FaultOffers {
+  readonly kinds: readonly OfferedFault[];
+  /** For each group, the selectors of its nodes by their labels, as in `the primary` for `primary(db)`. */
+  readonly reaches: ReadonlyArray<readonly [group: string, selectors: Readonly<Record<string, string>>]>;
+  /** The time of a new fault, unless the user chooses one. */
+  readonly at_s: number;
+  /** The time that the parser gives to the first fault, which matters if the file omits it. */
+  readonly firstAt_s: number | undefined;
+  /** A fault must begin before this time. It is set if the file states its duration. */
+  readonly end_s: number | undefined;
+}
+
+export interface OfferedFault {
+  readonly label: string;
+  readonly target: 'node' | 'link';
+  /** Its keys and values, with `$nodes` and `$caller` in place of the selectors. */
+  readonly entry: string;
+  /** The groups that it can affect. For a link, both ends must be among them. */
+  readonly groups: readonly string[];
 }
 
 export interface Part {
@@ -92,6 +125,9 @@ export interface Parameter extends Override {
   /** All valid values, if the parameter is a choice. */
   readonly options?: readonly string[] | undefined;
   readonly examples?: readonly string[] | undefined;
+  /** The least and the greatest valid number, in the unit of `value`. */
+  readonly min?: number | undefined;
+  readonly max?: number | undefined;
 }
 
 /** The provisional or the final verdict of the file's runs. It precedes their metrics, which need a trace, a cause and charts. */

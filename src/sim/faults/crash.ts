@@ -73,6 +73,7 @@ export const crash = hitsNodes<Crash>({
     };
   },
   isMarked: true,
+  presets: [{ label: 'Crash', action: (nodes) => ({ kind: 'crash', nodes, disk: undefined }) }],
   weight: 3,
   canDraw: (_, { never, downMax }) => !never.has('crash') && downMax > 0,
   draw: (choose, _, group, moment) => ({

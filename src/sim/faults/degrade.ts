@@ -6,7 +6,7 @@ import { chance, oneOf } from '../../kernel/choose.js';
 import { put } from '../../kernel/collect.js';
 import { drawFrom, hashOf, mix } from '../../kernel/hash.js';
 import type { Stream } from '../../kernel/random.js';
-import type { Duration } from '../../kernel/time.js';
+import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import { LINK_KEYS, LINK_OVERRIDES, type Link, printLink } from '../../language/links/link.js';
 import { durationNotation, percentNotation } from '../../language/quantity-format.js';
 import type { Partition as Shape } from '../../language/selectors/partition.js';
@@ -16,7 +16,7 @@ import { compilePartialLink, type Override } from '../world/network.js';
 import { resolve } from '../world/selector.js';
 import type { World } from '../world/world.js';
 import type { Action } from './action.js';
-import { type FaultKeyword, printNodes } from './fault.js';
+import { type FaultKeyword, type FaultPreset, printNodes } from './fault.js';
 import { generateLink, linkProperties } from './generate/links.js';
 import { generateTargets, groupOf } from './generate/nodes.js';
 import { hitsNodes, ids, type OnNodes } from './hits-nodes.js';
@@ -53,6 +53,13 @@ const only = (link: Partial<Link>, keep: (key: keyof Link) => boolean): Partial<
 
 /** The probability that a generated fault affects only the links between two groups that call each other. */
 const ONE_EDGE = 0.5;
+
+const preset = (label: string, link: Partial<Link>): FaultPreset<Degrade> => ({
+  label,
+  isOfLink: true,
+  needs: 'messages',
+  action: (nodes, to) => ({ kind: 'degrade', nodes, to, link }),
+});
 
 const ofNodes = hitsNodes<Degrade>({
   name: 'degrade',
@@ -136,6 +143,11 @@ const ofNodes = hitsNodes<Degrade>({
       },
     };
   },
+  presets: [
+    preset('Cut link', { loss: 1 }),
+    preset('Lossy link', { loss: 0.1 }),
+    preset('Slow link', { latency: { kind: 'constant', value: 100 * MILLISECOND } }),
+  ],
   weight: 2,
   canDraw: (cluster, { isOffline }) => !isOffline && linkProperties(cluster).length > 0,
   draw(choose, cluster, group, moment) {

@@ -76,6 +76,7 @@ export const fail = hitsNodes<Fail>({
       },
     };
   },
+  presets: [{ label: 'Errors', needs: 'requests', action: (nodes) => ({ kind: 'fail', nodes, share: 0.5 }) }],
   isDrawnByDefault: false,
   weight: 1,
   canDraw: (_, { isOffline }) => !isOffline,

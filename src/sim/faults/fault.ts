@@ -18,6 +18,16 @@ import type { Scope } from './shrink/selectors.js';
 /** The properties of a fault as written in a scenario file. Properties that are `undefined` are not printed. */
 export type Printed = Readonly<Record<string, Json | undefined>>;
 
+/** A form of a fault with ordinary values, which the browser page offers as a button. */
+export interface FaultPreset<A extends Action> {
+  readonly label: string;
+  /** Whether it applies to the link from `caller` to `nodes`, and not to the nodes alone. */
+  readonly isOfLink?: true;
+  /** What a group must do for the fault to affect it: serve requests, spend time on work, or exchange messages. */
+  readonly needs?: 'requests' | 'work' | 'messages';
+  action(nodes: Selector, caller: Selector): A;
+}
+
 export interface FaultKeyword<A extends Action> extends Keyword {
   /** The key that names this kind of fault in a scenario file. The key's value selects the affected nodes. */
   readonly name: A['kind'];
@@ -49,6 +59,7 @@ export interface FaultKeyword<A extends Action> extends Keyword {
   precedesStart?(action: A): boolean;
   /** Whether the affected nodes record the fault in the trace themselves. If so, the scheduler does not record it. */
   readonly isMarked?: true;
+  readonly presets?: readonly FaultPreset<A>[];
 
   /** Starts the fault; `undefined` if no node matches at this instant. */
   inject(world: World, action: A, draw: Stream, administrator: Administrator): Active | undefined;

@@ -81,6 +81,13 @@ export const partition = cuts<Partition>({
   cuts: 'The shape of the partition. Messages between the separated nodes are lost. As with TCP, a request or a response is sent again after 0.2, 0.6, 1.4, 3 s and so on, while its caller waits.',
   does: 'drop',
   base: 0,
+  presets: [
+    {
+      label: 'Isolate',
+      needs: 'messages',
+      action: (of) => ({ kind: 'partition', shape: { kind: 'isolate', of } }),
+    },
+  ],
   weight: 3,
   canDraw: (cluster, { isOffline }) => !isOffline && canCut(cluster) && !cluster.never.has('message-lost'),
   *shrink(action, scope) {

@@ -29,6 +29,7 @@ export const pause = hitsNodes<Pause>({
       isOver: () => stillPaused().length === 0,
     };
   },
+  presets: [{ label: 'Pause', action: (nodes) => ({ kind: 'pause', nodes }) }],
   weight: 2,
   canDraw: (_, { never }) => !never.has('pause'),
   draw: (choose, _, group, moment) => ({ kind: 'pause', nodes: generateTargets(choose, group, moment) }),

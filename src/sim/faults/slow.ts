@@ -50,6 +50,7 @@ export const slow = hitsNodes<Slow>({
       },
     };
   },
+  presets: [{ label: 'Slow', needs: 'work', action: (nodes) => ({ kind: 'slow', nodes, by: 5 }) }],
   weight: 1,
   canDraw: (_, { never, works }) => !never.has('pause') && works,
   draw: (choose, _, group, moment) => ({

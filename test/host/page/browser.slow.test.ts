@@ -182,7 +182,6 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     );
     expect(shown).toBe(resultOfCommand('saved.yaml'));
     expect(shown).toMatch(/^FAIL/);
-    await page.locator('#notice').getByRole('button', { name: 'Close' }).click();
   });
 
   test('the table of phases is that of the report', async () => {
@@ -259,10 +258,8 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     await page.setViewportSize({ width: 1440, height: 900 });
   });
 
-  test('another copy of the page opens a link', async () => {
+  test('another copy of the page opens the address', async () => {
     const before = await resultOfPage();
-    await named('Copy link').click();
-    await waitForText('#notice', 'The link is');
     foretell('open', '--out', 'other.html');
     await page.goto(pathToFileURL(join(folder, 'other.html')).href + new URL(page.url()).hash);
     expect(await resultOfPage()).toBe(before);
@@ -303,7 +300,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
   describe('a reload', () => {
     const FILE = SHOP.replace('exponential(5ms)', 'empirical("waits.txt")').replace('runs: 3', 'runs: 1');
     const MOVE = `const input = document.querySelector('#load input'); input.stepUp(); input.dispatchEvent(new Event('input'))`;
-    const inAddress = () => inflateSync(Buffer.from(page.url().split('#design=')[1], 'base64url')).toString();
+    const inAddress = () => inflateSync(Buffer.from(/#design=([\w-]+)/.exec(page.url())[1], 'base64url')).toString();
     /** Opens the editor, and returns its text. */
     async function shown() {
       await page.waitForSelector('.cm-line:nth-child(2)', { state: 'attached' });
@@ -336,10 +333,11 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
       expect(await saved('Save YAML')).toBe(before);
     });
 
-    test('keeps a move after a link was copied, and invalid YAML', async () => {
+    test('keeps a move after a link was opened, and invalid YAML', async () => {
       await start(SHOP);
-      await named('Copy link').click();
-      await waitForText('#notice', 'The link is');
+      await goTo(linkTo(SHOP));
+      await page.reload();
+      await shown();
       expect(inAddress()).toBe(SHOP);
       await page.getByRole('slider').first().press('ArrowRight');
       await page.reload();

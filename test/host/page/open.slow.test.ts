@@ -50,6 +50,8 @@ test.each([
   ['service', 'pass', 'nodes.api.params.threads=2', 'fail'],
   ['balancer', 'fail', 'nodes.lb.params.attempts=2', 'pass'],
   ['store', 'pass', 'nodes.db.params.reads=stale', 'fail'],
+  ['quorums', 'pass', 'nodes.db.params={ r: 1, w: 1 }', 'fail'],
+  ['consistent-hashing', 'pass', 'nodes.store.params.partitioner=modulo', 'fail'],
   ['work-queue', 'pass', 'nodes.orders.params.ack=auto', 'fail'],
   ['transactions', 'fail', 'nodes.db.params.isolation=serializable-snapshot', 'pass'],
   ['retry-storm', 'fail', 'clients.users.budget=share(10%)', 'pass'],

@@ -45,6 +45,7 @@ export function reasonInRuns(
   bad: readonly SeedEvaluation[],
   runs: number,
   preferred: SeedEvaluation,
+  explain = ({ reason, observed }: SeedEvaluation['evaluation']): string => reason ?? observed,
 ): ExpectationReason {
   const { seed, evaluation } = bad.includes(preferred) ? preferred : bad[0]!;
   return {
@@ -52,7 +53,7 @@ export function reasonInRuns(
     seeds: bad.map((each) => each.seed),
     runs,
     seed,
-    explanation: evaluation.reason ?? evaluation.observed,
+    explanation: explain(evaluation),
   };
 }
 

@@ -98,6 +98,7 @@ export function findPerRun(
           bySeed.filter(({ evaluation }) => evaluation.verdict !== 'pass'),
           bySeed.length,
           typical,
+          explainMiss,
         ),
     value,
     interval,
@@ -112,6 +113,10 @@ export function findPerRun(
   };
   return isFinal ? found : withLowerBounds(found, bySeed);
 }
+
+/** A run whose miss could be chance asks for more runs. Those have been made, so only its value is of interest. */
+const explainMiss = ({ verdict, value = Infinity, observed, reason = observed }: Evaluation): string =>
+  verdict === 'inconclusive' && value < Infinity ? `observed ${observed}` : reason;
 
 interface Estimator {
   intervalAt(confidence: number): Interval | undefined;

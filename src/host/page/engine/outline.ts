@@ -3,12 +3,15 @@
 import { capital } from '../../../../reports/charts/text.js';
 import { edgeName } from '../../../analysis/format.js';
 import { sumOf } from '../../../kernel/collect.js';
+import { SECOND } from '../../../kernel/time.js';
 import { printDistribution } from '../../../language/distributions/index.js';
 import { printValue } from '../../../language/print-settings.js';
+import { parseQuantity } from '../../../language/quantity.js';
 import type { AnyModel } from '../../../model/model.js';
 import type { ParamsSpec } from '../../../model/params.js';
 import type { Policy } from '../../../model/policy.js';
 import { unusedParams } from '../../../scenario/applies-when.js';
+import type { Ignored } from '../../../scenario/changes.js';
 import { calleesOf, isCalledBySteps } from '../../../scenario/policy-usage.js';
 import { paramTree } from '../../../scenario/print.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
@@ -19,7 +22,8 @@ import { numbersIn, scaled } from '../../../scenario/vary.js';
 import { defaultsFor, POLICY_DEFAULTS, withTimeoutOfDeadline } from '../../../sim/calls/defaults.js';
 import { POLICY } from '../../../sim/calls/policy.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
-import type { Outline, Parameter, ParameterGroup, Part } from '../messages.js';
+import type { FaultOffers, Outline, Parameter, ParameterGroup, Part, PlannedFault } from '../messages.js';
+import { faultsOf, offersOf } from './offers.js';
 
 /** The scalar values that the file contains, by path. */
 type Written = ReadonlyMap<string, string>;
@@ -41,7 +45,12 @@ const LABELS = new Map([
   ['balance', 'Load balancing'],
 ]);
 
-export function outlineOf(scenario: Scenario, text: string, models: Models): Outline {
+export function outlineOf(
+  scenario: Scenario,
+  text: string,
+  models: Models,
+  ignored: readonly Ignored[] = [],
+): Outline {
   const { name, question, clients, nodes, network } = scenario;
   const copies = copiesAfter(text, []);
   const originals = new Set(copies.values());
@@ -56,8 +65,8 @@ export function outlineOf(scenario: Scenario, text: string, models: Models): Out
   const counts = clients
     .filter(({ arrivals, script }) => arrivals.kind === 'closed' && script === undefined)
     .map((group) => ({ path: `clients.${group.name}.count`, value: String(group.count) }));
-  const faults = new Set([...written.keys()].flatMap((path) => /^faults\.\d+/.exec(path) ?? []));
   const modelOf = (group: string) => models.get(nodes.find((each) => each.name === group)!.model)!;
+  const offers = offersOf(scenario, models, written.has('duration'));
   return {
     name,
     question,
@@ -67,11 +76,36 @@ export function outlineOf(scenario: Scenario, text: string, models: Models): Out
       ...nodes.flatMap((group) => nodeParts(group, nodes, modelOf, written)),
       { name: 'All links', about: 'network', groups: [{ title: 'Network', parameters: links }] },
     ],
-    duration_s: written.has('duration') ? scenario.duration / 1e9 : undefined,
-    faults: [...faults].map((path, i) => ({ title: `Fault ${i + 1}`, parameters: below(written, path) })),
+    faults: plannedFaults(written, scenario, offers),
+    offers,
+    ineffective: ignored.map(({ path }) => path).filter((path) => below(written, path).length > 0),
     load: rates.length > 0 ? rates : counts,
     ...peakOf(scenario),
   };
+}
+
+function plannedFaults(
+  written: Written,
+  scenario: Scenario,
+  { end_s }: FaultOffers,
+): readonly PlannedFault[] {
+  const paths = new Set([...written.keys()].flatMap((path) => /^faults\.\d+/.exec(path) ?? []));
+  return [...paths].map((path, i) => {
+    const { fields } = faultsOf(scenario).find(({ name }) => written.has(`${path}.${name}`)) ?? {};
+    const parameters = below(written, path).map((each): Parameter => {
+      const key = each.path.slice(path.length + 1);
+      if (key === 'at') return { ...each, max: latestStart(each.value, end_s) };
+      const { doc = '', options, min, max, kind } = fields?.[key] ?? {};
+      return { ...each, about: doc, options, ...(kind !== 'ratio' && { min, max }) };
+    });
+    return { path, title: `Fault ${i + 1}`, parameters };
+  });
+}
+
+/** A fault must begin within the run. Returns the limit in the unit of `at`. */
+function latestStart(at: string, end_s: number | undefined): number | undefined {
+  const unit = parseQuantity('duration', `1${numbersIn(at)[0]?.unit}`);
+  return unit.ok && end_s !== undefined ? (end_s * SECOND - 1) / unit.value : undefined;
 }
 
 /** Groups may peak at different times, so the peak of their sum can be lower than the sum of their peaks. */
@@ -124,13 +158,15 @@ function nodeParts(
     if (unused.includes(key) && !written.has(at)) return [];
     const options =
       spec.kind === 'choice' ? spec.options : spec.kind === 'flag' ? ['true', 'false'] : undefined;
-    return [{ ...parameter(written, at, key, String(value)), about: spec.doc, options }];
+    const { min, max } = spec.kind === 'count' ? spec : {};
+    return [{ ...parameter(written, at, key, String(value)), about: spec.doc, options, min, max }];
   });
   const counts = params.filter((each) => specs[each.path.split('.').at(-1)!]?.kind === 'count');
   const isMain = (each: Parameter) => !each.isDefault || counts.slice(0, DEFAULT_COUNTS_MAX).includes(each);
   const replicas = {
     ...parameter(written, `${path}.count`, 'replicas', '1'),
     about: 'Number of nodes in the group',
+    max: model.countMax,
   };
   const devices = ['resources', 'runtime', 'clock', 'disk'].flatMap((key) =>
     below(written, `${path}.${key}`, path),

@@ -45,7 +45,7 @@ export async function* replies(request: PendingRequest): Replies {
   if (!parsed.ok) return yield { kind: 'invalid', problems: parsed.problems.map(withFileHint) };
   if (parsed.missing.length > 0) return yield { kind: 'invalid', problems: parsed.missing };
   const { scenario } = parsed;
-  yield { kind: 'read', outline: outlineOf(scenario, request.text, MODELS) };
+  yield { kind: 'read', outline: outlineOf(scenario, request.text, MODELS, parsed.ignored) };
   if (scenario.plugins.length > 0)
     return yield ended(`The plugins ${scenario.plugins.join(', ')} cannot be loaded. ${NO_FILES}.`);
   const nodes = [...scenario.nodes, ...scenario.clients].reduce((sum, { count }) => sum + count, 0);

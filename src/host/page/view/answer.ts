@@ -49,7 +49,7 @@ export function showAnswer(
     byId('checks'),
     blocksOf(blocks, 'check').map((each) =>
       check(
-        each.isCutShort ? 'pending' : shown(each.verdict),
+        each.isCutShort ? 'so far' : shown(each.verdict),
         checkText(each),
         isDecided ? observedText(each) : each.observed,
       ),
@@ -81,11 +81,13 @@ function showLine(verdict: Verdict | 'pending', label: string, text: string, isP
   refill(byId('verdict'), [badge, ' ', html('span', {}, text)]);
 }
 
-const check = (verdict: Verdict | 'pending', text: string, observed: string) =>
+const MARKS = { ...SIGNS, pending: '…', 'so far': '·' };
+
+const check = (verdict: keyof typeof MARKS, text: string, observed: string) =>
   html(
     'li',
     { 'data-verdict': verdict },
-    html('b', { role: 'img', 'aria-label': verdict }, verdict === 'pending' ? '…' : SIGNS[verdict]),
+    html('b', { role: 'img', 'aria-label': verdict }, MARKS[verdict]),
     html('span', {}, text),
     html('small', {}, observed),
   );

@@ -13,13 +13,19 @@ const SHORT_MAX = 14;
 /** A value with more numbers, such as a load profile, has no sliders. */
 const NUMBERS_MAX = 5;
 
-/** Returns a function that shows groups of parameters in `parent`. */
-export function createControls(
+/**
+ * Returns a function that shows groups of parameters in `parent`.
+ *
+ * @param actionOf returns a button for the title of a group
+ */
+export function createControls<Group extends ParameterGroup>(
   parent: HTMLElement,
   change: Change,
-): (groups: readonly ParameterGroup[]) => void {
+  actionOf?: (group: Group) => HTMLElement,
+): (groups: readonly Group[]) => void {
   /** The values on display by path, including the user's edits. */
   let shown = new Map<string, string>();
+  let offers = new Map<string, string>();
   let rows = new Map<string, HTMLElement>();
   const edit = (path: string, value: string) => {
     shown.set(path, value);
@@ -30,6 +36,8 @@ export function createControls(
   return (groups) => {
     const all = groups.flatMap(({ parameters }) => parameters);
     const before = shown;
+    const offered = offers;
+    offers = new Map(all.map((each) => [each.path, offerOf(each)]));
     const isSamePart = all.length === rows.size && all.every(({ path }) => rows.has(path));
     shown = new Map(all.map(({ path, value }) => [path, value]));
     // Keep the rows whose values are current, because replacing a row would end a drag or move it to another group.
@@ -37,7 +45,8 @@ export function createControls(
       for (const each of all) {
         const element = rows.get(each.path)!;
         element.classList.toggle('default', each.isDefault);
-        if (each.value !== before.get(each.path)) refill(element, [...rowOf(each).children]);
+        if (each.value !== before.get(each.path) || offerOf(each) !== offered.get(each.path))
+          refill(element, [...rowOf(each).children]);
       }
       return;
     }
@@ -45,12 +54,12 @@ export function createControls(
     const focused = parent.querySelector(':focus');
     const sections = groups
       .filter(({ parameters }) => parameters.length > 0)
-      .map(({ title, parameters, isFolded }) =>
+      .map((group) =>
         html(
-          isFolded ? 'details' : 'fieldset',
+          group.isFolded ? 'details' : 'fieldset',
           {},
-          html(isFolded ? 'summary' : 'legend', {}, title),
-          ...parameters.map(({ path }) => rows.get(path)!),
+          html(group.isFolded ? 'summary' : 'legend', {}, group.title, actionOf?.(group) ?? ''),
+          ...group.parameters.map(({ path }) => rows.get(path)!),
         ),
       );
     parent.replaceChildren(...sections);
@@ -61,6 +70,10 @@ export function createControls(
     same?.focus();
   };
 }
+
+/** What a row offers besides its value. It depends on other values, and on the model. */
+const offerOf = ({ options, examples, min, max }: Parameter): string =>
+  JSON.stringify([options, examples, min, max]);
 
 function row(parameter: Parameter, edit: (value: string) => void): HTMLElement {
   const { path, label, about, value, isDefault, options, examples = [] } = parameter;
@@ -91,11 +104,17 @@ function row(parameter: Parameter, edit: (value: string) => void): HTMLElement {
     const sliderOf = (one: NumberIn, i: number) => {
       const name = numbers.length === 1 ? '' : (/(\w+)=$/.exec(one.before)?.[1] ?? `value ${i + 1}`);
       const output = html('output', { 'aria-hidden': 'true' }, `${one.number}${one.unit}`);
-      const input = slider(`${label} ${name}`.trim(), one.number, one.unit, (to) => {
-        output.value = `${to}${one.unit}`;
-        field.value = current = textOf(numbersIn(current)[i]!, to);
-        edit(current);
-      });
+      const input = slider(
+        `${label} ${name}`.trim(),
+        one.number,
+        one.unit,
+        (to) => {
+          output.value = `${to}${one.unit}`;
+          field.value = current = textOf(numbersIn(current)[i]!, to);
+          edit(current);
+        },
+        numbers.length === 1 && one.unit === numbersIn(value)[0]?.unit ? parameter : {},
+      );
       return isShort ? [input] : [html('span', { 'aria-hidden': 'true' }, name), input, output];
     };
     sliders.classList.toggle('short', isShort);

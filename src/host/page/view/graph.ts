@@ -1,5 +1,5 @@
 /**
- * Draws the system diagram so that it fills its area. Only a large system scrolls. Each node and link is a button whose `data-name`
+ * Draws the system diagram so that it fills its area, or scrolls if it would be too small to read. Each node and link is a button whose `data-name`
  * attribute holds its name.
  */
 
@@ -14,15 +14,24 @@ import {
 } from '../../../../reports/charts/system/scene.js';
 import type { Diagram } from '../../../analysis/results/diagram.js';
 import { byId, refill, svg } from '../dom.js';
+import { createZoom } from './zoom.js';
 
 /** Room around the scene, for stacked replicas and the outline of the selection. */
 const MARGIN = 4;
-/** A system with more than `GROUPS_FITTED` groups scrolls instead of shrinking below this scale. */
-const SCALE_MIN = 0.9;
-const GROUPS_FITTED = 12;
+/** At this scale, the smallest labels have 10 pixels. A diagram that would be smaller scrolls. */
+const SCALE_LEGIBLE = 10 / 11;
+/** A diagram may shrink by this factor more if it then fits. */
+const SLACK = 0.9;
+/** A small diagram is enlarged by at most this factor. */
+const SCALE_MAX = 1.4;
+const SCROLLBAR = 16;
+/** The shapes of layouts that are tried, relative to that of the area. */
+const NARROWER = [1, 1 / 2, 1 / 4, 1 / 16];
 
-export function createGraph() {
+/** @param drawn called after the parts have been replaced */
+export function createGraph(drawn: () => void) {
   const area = byId('graph');
+  const zoom = createZoom(area, draw);
   let diagram: Diagram | undefined;
   /** The group that was last scrolled into view. Later runs leave the position alone unless the finding moves. */
   let revealed: string | undefined;
@@ -33,35 +42,24 @@ export function createGraph() {
     if (diagram === undefined) return;
     // On a narrow screen, the area grows with the diagram up to a maximum height.
     const room = Number.parseFloat(getComputedStyle(area).maxHeight) || area.offsetHeight || 1;
-    // Rounding keeps the layout stable when the text above the diagram gains or loses a line.
-    const aspect = 2 ** (Math.round(2 * Math.log2(area.offsetWidth / room)) / 2);
-    const fitted = sceneOf(diagram, { at_s, aspect });
-    const scale = Math.min(area.offsetWidth / fitted.width, room / fitted.height);
-    const scrolls = diagram.groups.length > GROUPS_FITTED && scale < SCALE_MIN;
-    const { width, height, title, nodes, edges, links, frames } = scrolls
-      ? sceneOf(diagram, { at_s })
-      : fitted;
+    const { scene, fitting, legible } = bestScene(diagram, at_s, area.offsetWidth, room);
+    const { width, height, title, nodes, edges, links, frames } = scene;
+    const scale = zoom.scaleOf(fitting, legible);
     const { scrollLeft, scrollTop } = area;
-    area.classList.toggle('scrolls', scrolls);
+    area.classList.toggle('scrolls', scale > fitting);
     const attributes = {
       viewBox: `${-MARGIN} ${-MARGIN} ${width + 2 * MARGIN} ${height + 2 * MARGIN}`,
-      style: `max-width: calc(var(--scale-max) * ${width}px); min-width: ${scrolls ? SCALE_MIN * width : 0}px`,
+      width: Math.floor(scale * (width + 2 * MARGIN)),
+      height: Math.floor(scale * (height + 2 * MARGIN)),
       role: 'group',
       'aria-label': `System diagram. ${title}`,
     };
-    refill(area, [
-      svg(
-        'svg',
-        attributes,
-        ...frames.map(region),
-        ...links.map(relation),
-        ...nodes.map(node),
-        ...edges.map(link),
-      ),
-    ]);
+    const shapes = [...frames.map(region), ...links.map(relation), ...nodes.map(node), ...edges.map(link)];
+    refill(area, [svg('svg', attributes, ...shapes)]);
     area.scrollTo(scrollLeft, scrollTop);
     highlight(highlighted);
-    if (scrolls) reveal(nodes.find(({ state }) => state !== 'normal')?.name);
+    if (scale > fitting) reveal(nodes.find(({ state }) => state !== 'normal')?.name);
+    drawn();
   }
 
   function reveal(name: string | undefined): void {
@@ -92,6 +90,34 @@ export function createGraph() {
       draw();
     },
   };
+}
+
+/**
+ * Returns the first layout that is legible in the area, or else the first that need not scroll sideways. `fitting` is the
+ * scale at which all of it is visible, and `legible` the scale at which it is shown at first.
+ */
+function bestScene(diagram: Diagram, at_s: number | undefined, width: number, height: number) {
+  // Rounding keeps the layout stable when the text above the diagram gains or loses a line.
+  const aspect = 2 ** (Math.round(2 * Math.log2(width / height)) / 2);
+  const tried = (factor: number) => {
+    const scene = sceneOf(diagram, { at_s, aspect: factor * aspect });
+    const across = width / (scene.width + 2 * MARGIN);
+    const fitting = Math.min(across, height / (scene.height + 2 * MARGIN));
+    const least = SLACK * SCALE_LEGIBLE;
+    const beside = (width - SCROLLBAR) / (scene.width + 2 * MARGIN);
+    const legible =
+      fitting >= least
+        ? Math.min(fitting, SCALE_MAX)
+        : beside >= least
+          ? Math.min(beside, SCALE_LEGIBLE)
+          : SCALE_LEGIBLE;
+    return { scene, fitting, legible, isNarrow: fitting >= least || beside >= least };
+  };
+  return (
+    NARROWER.values()
+      .map(tried)
+      .find(({ isNarrow }) => isNarrow) ?? tried(1)
+  );
 }
 
 const region = ({ box, state, texts }: SceneFrame) =>

@@ -11,14 +11,14 @@ import { withValue } from '../../../scenario/edit.js';
 import { button, byId, html, refill } from '../dom.js';
 
 /** Returns a function that shows the result of a scenario's text. `edit` replaces that text and runs it. */
-export function createRemedies(edit: (text: string) => void) {
+export function createRemedies(edit: (text: string, changed: readonly string[]) => void) {
   let applied: { readonly remedy: Remedy; readonly before: Result; readonly text: string } | undefined;
   function apply(remedy: Remedy, before: Result, text: string): void {
     const settings = Object.entries(remedy.set).map(([path, value]) => ({ path, value }));
     applied = { remedy, before, text: settings.reduce(withValue, text) };
-    edit(applied.text);
+    edit(applied.text, Object.keys(remedy.set));
     byId('change').textContent = `Applied: ${remedy.label}.`;
-    byId('revert').onclick = () => edit(text);
+    byId('revert').onclick = () => edit(text, []);
     byId('revert').focus();
   }
   return (text: string, result?: Result): void => {

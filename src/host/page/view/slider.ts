@@ -1,5 +1,6 @@
 /** A slider that moves in round steps around a number. */
 import { html } from '../dom.js';
+import type { Parameter } from '../messages.js';
 
 /** A slider can multiply or divide its number by up to this factor. */
 const RANGE_FACTOR = 10;
@@ -14,8 +15,9 @@ export function slider(
   number: number,
   unit: string,
   moved: (to: number) => void,
+  { min = -Infinity, max = Infinity }: Pick<Parameter, 'min' | 'max'> = {},
 ): HTMLElement {
-  const stops = stopsOf(number, unit);
+  const stops = stopsOf(number, unit).filter((stop) => stop === number || (stop >= min && stop <= max));
   const input = html('input', {
     type: 'range',
     max: stops.length - 1,

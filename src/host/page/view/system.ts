@@ -3,32 +3,39 @@ import { periodText } from '../../../../reports/charts/system/title.js';
 import { seconds } from '../../../../reports/charts/text.js';
 import type { ReportData } from '../../../analysis/results/result.js';
 import { byId } from '../dom.js';
-import type { Metrics, Outline } from '../messages.js';
-import { type Change, createControls } from './controls.js';
+import type { Metrics, Outline, PlannedFault } from '../messages.js';
+import type { Change } from './controls.js';
 import { offerFaults } from './faults.js';
 import { createGraph } from './graph.js';
 import { createInspector, type Selection } from './inspector.js';
 import { createLoad } from './load.js';
 import { showTab } from './panels.js';
+import { createPlannedFaults } from './planned-faults.js';
 import { createStepper } from './stepper.js';
 import { createTimeline } from './timeline.js';
 
-/** @param add called with each new fault and the time of the file's first fault, in the notation of scenario files */
-export function createSystem(change: Change, add: (fault: string, firstAt: string) => void) {
-  const graph = createGraph();
+export interface Edits {
+  readonly change: Change;
+  /** Gets a new fault and the time of the file's first fault, in the notation of scenario files. */
+  readonly add: (fault: string, firstAt: string) => void;
+  readonly remove: (fault: PlannedFault) => void;
+}
+
+export function createSystem({ change, add, remove }: Edits) {
+  const graph = createGraph(() => faults.mark());
   let latest: ReportData | undefined;
-  /** The time of the first fault in the run that the timeline shows. */
+  /** The time of the first fault: that of the run that is shown, or else the parser's. */
   let firstFault_s: number | undefined;
-  let end_s = Infinity;
   let at_s: number | undefined;
   let isPreview = true;
   const timeline = createTimeline((time_s) => {
     at_s = time_s;
+    faults.startAt(time_s === undefined ? undefined : timeline.now());
     draw();
   });
   const inspector = createInspector(change, select);
   const showLoad = createLoad(change);
-  const showFaults = createControls(byId('planned'), change);
+  const planned = createPlannedFaults(change, remove);
   const stepper = createStepper(({ time_s, at }) => {
     timeline.pointAt(time_s);
     graph.highlight(at);
@@ -59,10 +66,8 @@ export function createSystem(change: Change, add: (fault: string, firstAt: strin
     graph.highlight([]);
   }
 
-  // The timeline may show a continuation, but a fault must begin within the file's duration.
-  const now = () => (timeline.now() < end_s ? timeline.now() : end_s / 2);
-  const addFault = (fault: string) => add(fault, `${firstFault_s ?? now()}s`);
-  offerFaults(now, addFault, (part) => {
+  const addFault = (fault: string) => add(fault, `${firstFault_s ?? 0}s`);
+  const faults = offerFaults(addFault, (part) => {
     if (part === undefined) return deselect();
     select(part);
     byId('inspector').focus();
@@ -73,17 +78,19 @@ export function createSystem(change: Change, add: (fault: string, firstAt: strin
     deselect();
   };
   return {
+    outdateFaults: planned.outdate,
     showOutline(outline: Outline): void {
-      end_s = outline.duration_s ?? Infinity;
+      firstFault_s = outline.offers.firstAt_s;
+      faults.show(outline.offers);
       showLoad(outline);
-      showFaults(outline.faults);
+      planned.show(outline.faults);
       inspector.showOutline(outline);
     },
     show({ stage, report }: Metrics): void {
       latest = report;
       isPreview = stage === 'preview';
       if (!isPreview) {
-        firstFault_s = report.detail.faults[0]?.from_s;
+        firstFault_s = report.detail.faults[0]?.from_s ?? firstFault_s;
         timeline.show(report);
         stepper.show(report, report.result.seeds.length > 1);
       }

@@ -22,7 +22,6 @@ export function createTimeline(moved: (time_s: number | undefined) => void) {
     input.valueAsNumber = time_s ?? Number(input.max) / 2;
     input.ariaValueText = time_s === undefined ? 'summary' : seconds(now());
     byId('now').textContent = time_s === undefined ? 'Drag to a moment' : seconds(now());
-    byId('fault-start').textContent = seconds(now());
     byId('whole').ariaPressed = String(time_s === undefined);
     moved(time_s);
   }
@@ -52,7 +51,7 @@ export function createTimeline(moved: (time_s: number | undefined) => void) {
   byId('whole').onclick = () => pointAt(undefined);
   byId('play').onclick = () => (player === undefined ? play() : pause());
   return {
-    /** The selected time in seconds. While the whole run is selected, it is the middle of the run. */
+    /** The selected time in seconds. */
     now,
     pointAt,
     show(report: ReportData): void {
