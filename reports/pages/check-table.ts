@@ -1,7 +1,16 @@
 /** Expectations as a table. */
 
 import { checkText } from './overview.js';
-import { answerText, type Block, blocksOf, type Cell, type Check, capped, table, verdictCell } from './page.js';
+import {
+  answerText,
+  type Block,
+  blocksOf,
+  type Cell,
+  type Check,
+  capped,
+  table,
+  verdictCell,
+} from './page.js';
 
 type Other = Exclude<Block, { kind: 'check' }>;
 

@@ -17,6 +17,7 @@ import { reasonText } from '../reason-text.js';
 import { steadinessText } from '../steadiness-text.js';
 import { searchNote } from './advice.js';
 import { chainDetails } from './chain.js';
+import { checkCell } from './check-table.js';
 import { costBlocks } from './cost.js';
 import { budgetBlocks } from './error-budget.js';
 import { type Overview, type ResultPage, resultPage, sentence } from './overview.js';
@@ -33,7 +34,6 @@ import {
   table,
   titled,
 } from './page.js';
-import { checkCell } from './check-table.js';
 import { reproduce } from './reproduce.js';
 import { resourceBlocks } from './resources.js';
 import { runOverview, verdictOverview } from './run-overview.js';
@@ -207,10 +207,7 @@ function expectations({ result }: ReportData): Block[] {
     table(
       ['Expectation', 'Verdict', 'Observed', right('Checked', 0), left('Not passed in', 0)],
       result.expectations.map((row) =>
-        evaluatedRow(
-          { ...row, observed: row.observed + caveatText(row) },
-          checkCell(row),
-        ),
+        evaluatedRow({ ...row, observed: row.observed + caveatText(row) }, checkCell(row)),
       ),
     ),
     note('Checked: the number of operations or checks behind the verdict, summed over all runs.'),

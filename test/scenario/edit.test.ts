@@ -1,7 +1,7 @@
 /** An edit of a scenario's text changes only the intended value. */
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { withFault, withValue } from '../../src/scenario/edit.js';
+import { withFault, withoutValue, withValue } from '../../src/scenario/edit.js';
 
 test.each([
   ['runs: 1 # kept'],
@@ -53,4 +53,32 @@ test('a value that would change the structure of the file is quoted', () => {
   expect(withValue('a: { x: 1 } # kept', { path: 'a.x', value: '2, y: 3' })).toBe(
     'a: { x: "2, y: 3" } # kept',
   );
+});
+
+test.each([
+  [
+    'faults:\n  - { at: 1s } # a\n  # b\n  - { at: 2s }\nx: 1',
+    'faults.0',
+    'faults:\n  # b\n  - { at: 2s }\nx: 1',
+  ],
+  [
+    'faults:\n- { at: 1s }\n- at: 2s\n  crash: db\n\nx: 1 # a',
+    'faults.1',
+    'faults:\n- { at: 1s }\n\nx: 1 # a',
+  ],
+  ['x: 1 # a\nfaults:\n  - { at: 1s }', 'faults.0', 'x: 1 # a\n'],
+  ['faults: [ { a: split(b, c) }, { at: 2s } ] # a', 'faults.0', 'faults: [ { at: 2s } ] # a'],
+  ['a: { b: 1, c: share(10%, min=1) } # d', 'a.c', 'a: { b: 1 } # d'],
+  ['a:\n  b: 1 # kept\n  c: 2\nd: 3', 'a.c', 'a:\n  b: 1 # kept\nd: 3'],
+  ['a: 1 # kept', 'b.c', 'a: 1 # kept'],
+  ['a: [', 'a', 'a: ['],
+])('%j without %s keeps the rest', (text, path, expected) => {
+  expect(withoutValue(text, path)).toBe(expected);
+});
+
+test('a value that an alias shares is removed in one place only', () => {
+  expect(parse(withoutValue('a: &x { b: 1, c: 2 }\nd: *x', 'a.b'))).toEqual({
+    a: { c: 2 },
+    d: { b: 1, c: 2 },
+  });
 });

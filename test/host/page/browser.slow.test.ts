@@ -300,7 +300,8 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
   describe('a reload', () => {
     const FILE = SHOP.replace('exponential(5ms)', 'empirical("waits.txt")').replace('runs: 3', 'runs: 1');
     const MOVE = `const input = document.querySelector('#load input'); input.stepUp(); input.dispatchEvent(new Event('input'))`;
-    const inAddress = () => inflateSync(Buffer.from(/#design=([\w-]+)/.exec(page.url())[1], 'base64url')).toString();
+    const inAddress = () =>
+      inflateSync(Buffer.from(/#design=([\w-]+)/.exec(page.url())[1], 'base64url')).toString();
     /** Opens the editor, and returns its text. */
     async function shown() {
       await page.waitForSelector('.cm-line:nth-child(2)', { state: 'attached' });

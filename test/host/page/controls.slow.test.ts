@@ -24,7 +24,9 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
   const outlined = () => page.evaluate("[...graph.querySelectorAll('.eligible')].map((e) => e.dataset.name)");
   const tab = (name: string) => page.getByRole('tab', { name }).click();
   function resultOf(file: string) {
-    const { verdict, digest } = JSON.parse(foretell('run', file, '--json', '--no-report', '--jobs', '1').stdout);
+    const { verdict, digest } = JSON.parse(
+      foretell('run', file, '--json', '--no-report', '--jobs', '1').stdout,
+    );
     return `${verdict.toUpperCase()}, digest ${digest}`;
   }
 
@@ -72,7 +74,9 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
   });
 
   test('the notice is in the top bar, and goes by itself', async () => {
-    const [notice, bar] = await Promise.all(['#notice', '#bar'].map((each) => page.locator(each).boundingBox()));
+    const [notice, bar] = await Promise.all(
+      ['#notice', '#bar'].map((each) => page.locator(each).boundingBox()),
+    );
     expect(notice.y + notice.height).toBeLessThanOrEqual(bar.height);
     await result();
     await page.waitForSelector('#notice:empty', { state: 'attached' });
@@ -136,7 +140,9 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     await expect.poll(shown, PATIENT).toContain('attempts: 1, budget: share(10%)');
     const ofSender = await result();
     const { hash } = new URL(page.url());
-    expect((await saved('Save YAML')).text).toBe(SHOP.replace('attempts: 2, budget: share(10%)', 'attempts: 1'));
+    expect((await saved('Save YAML')).text).toBe(
+      SHOP.replace('attempts: 2, budget: share(10%)', 'attempts: 1'),
+    );
     expect(resultOf('saved/shop.yaml')).toBe(ofSender);
     // Nobody else could open the address of this file.
     expect(await page.isVisible('#share')).toBe(false);

@@ -32,7 +32,9 @@ test.skipIf(executablePath === undefined)(
     page.on('pageerror', ({ message }) => errors.push(message));
     page.setDefaultTimeout(120_000);
     function resultOf(file: string) {
-      const { verdict, digest } = JSON.parse(foretell('run', file, '--json', '--no-report', '--jobs', '1').stdout);
+      const { verdict, digest } = JSON.parse(
+        foretell('run', file, '--json', '--no-report', '--jobs', '1').stdout,
+      );
       return `${verdict.toUpperCase()}, digest ${digest}`;
     }
 

@@ -25,3 +25,17 @@ test('they are lost if it is also cut off from the log', () => {
   const faults = '[ { at: 1500ms, partition: isolate(db/2) }, { at: 1500ms, partition: isolate(log) } ]';
   expect(evaluated(SPLIT, { faults }).verdicts).toEqual(['fail']);
 });
+
+test.each([
+  ['300ms', false],
+  ['2s', true],
+])(
+  'after a crash of the primary for %s, the promotion of a replica is reported: %s',
+  (length, isReported) => {
+    const { record } = evaluated(`duration: 4s
+nodes: { db: { model: database, count: 3, params: { failoverAfter: 1s } } }
+faults: [ { at: 500ms, for: ${length}, crash: db/1 } ]`);
+    const { times } = record.conditions.find(({ condition }) => condition === 'a replica is promoted');
+  expect(times > 0).toBe(isReported);
+  },
+);

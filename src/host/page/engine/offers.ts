@@ -3,6 +3,7 @@
 import { SECOND } from '../../../kernel/time.js';
 import { withKeyword } from '../../../language/keyword.js';
 import type { Selector } from '../../../language/selectors/selector.js';
+import { forwards } from '../../../model/extensions.js';
 import { groupsCalledBy } from '../../../scenario/called-groups.js';
 import { keywordsOf } from '../../../scenario/family.js';
 import { contradictionOf } from '../../../scenario/never.js';
@@ -78,7 +79,12 @@ function has(need: Preset['needs'], group: NodeGroup, { nodes, clients }: Scenar
   if (need === undefined) return true;
   if (isInfrastructure(model)) return false;
   if (need === 'messages') return true;
-  if (need === 'work') return true;
+  // A group that only passes requests on spends time on them only in a resource.
+  if (need === 'work')
+    return (
+      forwards.of(model) === undefined ||
+      Object.values(model.resources?.(visible(group.params)) ?? {}).some(({ isQueue }) => !isQueue)
+    );
   return (
     clients.some(({ target }) => target === group.name) ||
     nodes.some((other) => groupsCalledBy(other).includes(group.name))

@@ -7,12 +7,14 @@ import { SECOND } from '../../../kernel/time.js';
 import { printDistribution } from '../../../language/distributions/index.js';
 import { printValue } from '../../../language/print-settings.js';
 import { parseQuantity } from '../../../language/quantity.js';
+import { readValue } from '../../../language/read-value.js';
+import type { Setting } from '../../../language/setting.js';
 import type { AnyModel } from '../../../model/model.js';
 import type { ParamsSpec } from '../../../model/params.js';
 import type { Policy } from '../../../model/policy.js';
 import { unusedParams } from '../../../scenario/applies-when.js';
 import type { Ignored } from '../../../scenario/changes.js';
-import { calleesOf, isCalledBySteps } from '../../../scenario/policy-usage.js';
+import { calleesOf, isCalledBySteps, usageByClients, usageByNodes } from '../../../scenario/policy-usage.js';
 import { paramTree } from '../../../scenario/print.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
 import { copiesAfter, valuesIn, withInherited } from '../../../scenario/settings.js';
@@ -20,6 +22,7 @@ import type { Models } from '../../../scenario/source.js';
 import { dailyIn, rateRange } from '../../../scenario/time-of-day.js';
 import { numbersIn, scaled } from '../../../scenario/vary.js';
 import { defaultsFor, POLICY_DEFAULTS, withTimeoutOfDeadline } from '../../../sim/calls/defaults.js';
+import { type Usage, unusedIn } from '../../../sim/calls/no-effect.js';
 import { POLICY } from '../../../sim/calls/policy.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import type { FaultOffers, Outline, Parameter, ParameterGroup, Part, PlannedFault } from '../messages.js';
@@ -72,7 +75,7 @@ export function outlineOf(
     question,
     expectations: scenario.expect.map((each) => each.text),
     parts: [
-      ...clients.flatMap((group) => clientParts(group, written)),
+      ...clients.flatMap((group) => clientParts(group, nodes, written)),
       ...nodes.flatMap((group) => nodeParts(group, nodes, modelOf, written)),
       { name: 'All links', about: 'network', groups: [{ title: 'Network', parameters: links }] },
     ],
@@ -117,14 +120,14 @@ function peakOf({ clients }: Scenario): Pick<Outline, 'peakFactor'> {
   return { peakFactor: (steady + peak) / (steady + sumOf(daily, ({ mean }) => mean)) };
 }
 
-function clientParts(group: ClientGroup, written: Written): readonly Part[] {
+function clientParts(group: ClientGroup, nodes: readonly NodeGroup[], written: Written): readonly Part[] {
   const path = `clients.${group.name}`;
   const own = withDefaults(written, path, { count: String(group.count) }).filter(
     (each) => !Object.hasOwn(POLICY, each.path.slice(path.length + 1)) && each.path !== `${path}.target`,
   );
   const isShare = (each: Parameter) => each.path.startsWith(`${path}.operations.`);
   const mix = below(written, `${path}.operations`);
-  const policy = policyGroups(written, path, group);
+  const policy = policyGroups(written, path, group, usageByClients(group, countIn(nodes)));
   const groups = [
     { title: 'Workload', parameters: own.filter((each) => !isShare(each)) },
     { title: 'Operation mix', parameters: mix.length > 1 ? mix : [] },
@@ -134,6 +137,10 @@ function clientParts(group: ClientGroup, written: Written): readonly Part[] {
     callsPart(group.name, group.target, policy),
   ];
 }
+
+/** A group that changes size has no fixed count. */
+const countIn = (nodes: readonly NodeGroup[]) => (name: string) =>
+  nodes.find((each) => each.name === name && each.lifecycle === undefined)?.count;
 
 function callsPart(from: string, to: string, groups: Part['groups']): Part {
   return { name: edgeName({ from, to }), ends: [from, to], about: 'calls', groups };
@@ -184,7 +191,8 @@ function nodeParts(
     const called = nodes.find(({ name }) => name === to);
     const defaults = defaultsFor(POLICY_DEFAULTS, modelOf(to), called);
     const policy = { ...(hasDefaults && defaults), ...withTimeoutOfDeadline(group.calls[to] ?? {}) };
-    return callsPart(group.name, to, policyGroups(written, `${path}.calls.${to}`, policy));
+    const usage = usageByNodes(group, to, countIn(nodes));
+    return callsPart(group.name, to, policyGroups(written, `${path}.calls.${to}`, policy, usage));
   });
   return [{ name: group.name, about: group.model, groups }, ...calls];
 }
@@ -206,16 +214,35 @@ function stepGroups(written: Written, path: string): readonly ParameterGroup[] {
   }));
 }
 
-function policyGroups(written: Written, path: string, policy: Partial<Policy>): readonly ParameterGroup[] {
-  const property = <K extends keyof Policy>(key: K): Parameter => {
-    const value = String(printValue(policy[key], POLICY[key]) ?? '');
-    return {
-      ...parameter(written, `${path}.${key}`, key, value),
-      about: POLICY[key].doc ?? '',
-      examples: POLICY[key].examples,
+/** Offers only the values that would have an effect, and omits a key that has none of them. */
+function policyGroups(
+  written: Written,
+  path: string,
+  policy: Partial<Policy>,
+  usage: Usage,
+): readonly ParameterGroup[] {
+  const property = <K extends keyof Policy>(key: K): Parameter[] => {
+    const setting: Setting = POLICY[key];
+    const value = String(printValue(policy[key], setting) ?? '');
+    const isUnused = (example: string) => {
+      const read = readValue(example, setting);
+      return read.ok && unusedIn({ ...policy, [key]: read.value }, usage).some((each) => each.key === key);
     };
+    const examples = setting.examples?.filter((each) => !isUnused(each));
+    const own = parameter(written, `${path}.${key}`, key, value);
+    if (own.isDefault && examples !== undefined && examples.length < 2 && setting.examples!.length > 1)
+      return [];
+    const options = setting.kind === 'flag' ? ['true', 'false'] : setting.options;
+    return [
+      {
+        ...own,
+        about: setting.doc ?? '',
+        examples,
+        options: options?.includes(own.value) ? options : undefined,
+      },
+    ];
   };
-  const all = (Object.keys(POLICY) as (keyof Policy)[]).map(property);
+  const all = (Object.keys(POLICY) as (keyof Policy)[]).flatMap(property);
   const isMain = (each: Parameter) =>
     !each.isDefault || MAIN_POLICY.includes(each.path.slice(path.length + 1));
   return [

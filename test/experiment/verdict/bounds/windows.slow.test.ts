@@ -176,3 +176,15 @@ expect: [ p99(db.replication-lag) < 1s, p99(app) < 200ms in every 10s ]`);
   expect(result.steadiness).toMatchObject({ kind: 'growing', backlog: { group: 'db', resource: 'replay' } });
   expect(result.expectations.map(({ verdict }) => verdict)).toEqual(['fail', 'pass']);
 });
+
+test('a failure over several runs does not ask for more runs, although a single run would', () => {
+  const text = `duration: 20s
+nodes: { api: { model: service, params: { operations: [ wait exponential(10ms) ] } } }
+clients: { users: { target: api, arrivals: poisson(100/s), operations: { read: 100% } } }
+expect: [ p90(users) < 25ms in every 2s ]`;
+  const [one, several] = [1, 3].map((runs) => reportOf(text, runs));
+  const said = (report) => JSON.stringify(composePage(report, { charts: [], missing: [] }).blocks);
+  expect([one.result.verdict, several.result.verdict]).toEqual(['inconclusive', 'fail']);
+  expect(said(one)).toContain('Use more runs');
+  expect(said(several)).not.toContain('Use more runs');
+});
