@@ -111,7 +111,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
         top + CHART_HEAD > screen.bottom ? 'the chart is off the screen' : [],
       ),
       ...(isWide && graph!.bottom - graph!.top < height / 3 ? ['the diagram is too low'] : []),
-      ...(isWide ? await page.evaluate<string[]>(SCROLLING) : []).map((text) => `${text} scrolls sideways`),
+      ...(await page.evaluate<string[]>(SCROLLING)).map((text) => `${text} scrolls sideways`),
       ...overlapping(texts),
       ...overlapping(main),
       ...overlapping(await boxes('#ticks small')),
@@ -128,6 +128,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     await page.waitForSelector('[data-stage=complete], [data-stage=refined]');
     await page.evaluate("run.textContent === 'Stop' && run.click()");
     await page.waitForSelector('#lead svg');
+    await page.evaluate("for (const each of tables.querySelectorAll('details')) each.open = true");
     expect(await problemsAt(390, 800)).toEqual([]);
     expect(await problemsAt(1200, 900)).toEqual([]);
     expect(await problemsAt(1440, 900)).toEqual([]);
@@ -141,6 +142,11 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     await page.fill('#time', '2');
     expect(await page.isVisible('#editor')).toBe(true);
     expect(await problemsAt(1440, 900)).toEqual([]);
+    await page.click('#tab-results');
+    await page.setViewportSize({ width: 1280, height: 800 });
+    expect(await page.evaluate(SCROLLING)).toEqual([]);
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await page.click('#tab-inspector');
     const [[panel], [replicas]] = await Promise.all([boxes('#panel'), boxes('#parameters .parameter')]);
     expect(isInside(replicas!, panel!)).toBe(true);
   });
