@@ -5,12 +5,19 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { fragmentOf } from '../../../src/host/page/link.js';
 import { ARGUMENTS, executablePath } from '../../support/chromium.js';
+import { effort } from '../../support/effort.js';
 import { foretellIn } from '../../support/foretell.js';
-import { SHOP, usersOf } from './user.js';
+import { resultOf, SHOP, usersOf } from './user.js';
 
 /** The test answers the requests for this address itself. */
 const SITE = 'https://page.test/';
+/** In each single run, chance could explain the worst window. */
+const MARGINAL = `duration: 20s
+nodes: { api: { model: service, params: { operations: [ wait exponential(10ms) ] } } }
+clients: { users: { target: api, arrivals: poisson(100/s), operations: { read: 100% } } }
+expect: [ p90(users) < 25ms in every 2s, availability(users) > 99% ]`;
 const PATIENT = { timeout: 120_000 };
 
 describe.skipIf(executablePath === undefined)('in Chromium', () => {
@@ -23,12 +30,6 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
   const { named, shown, result, saved, stop, drag } = usersOf(() => page, folder);
   const outlined = () => page.evaluate("[...graph.querySelectorAll('.eligible')].map((e) => e.dataset.name)");
   const tab = (name: string) => page.getByRole('tab', { name }).click();
-  function resultOf(file: string) {
-    const { verdict, digest } = JSON.parse(
-      foretell('run', file, '--json', '--no-report', '--jobs', '1').stdout,
-    );
-    return `${verdict.toUpperCase()}, digest ${digest}`;
-  }
 
   beforeAll(async () => {
     browser = await chromium.launch({ executablePath: executablePath!, args: ARGUMENTS, timeout: 0 });
@@ -82,14 +83,11 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     await page.waitForSelector('#notice:empty', { state: 'attached' });
   });
 
-  test('a primary that returns is not reported as a promoted replica, and all tables agree on a bound', async () => {
+  test('a primary that returns is not reported as a promoted replica', async () => {
     expect(await result()).toMatch(/^FAIL/);
     const text = await page.textContent('main');
     expect(text).toMatch(/postgres\/1 becomes leader/);
-    expect(text).not.toMatch(/replica is promoted|Use more runs/);
-    const bound = { hasText: 'p50(users)' };
-    expect(await page.locator('#checks li', bound).getAttribute('data-verdict')).toBe('so far');
-    expect(await page.locator('#report tr', bound).first().textContent()).toContain('met so far');
+    expect(text).not.toContain('replica is promoted');
   });
 
   test('a fault can be removed', async () => {
@@ -143,7 +141,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     expect((await saved('Save YAML')).text).toBe(
       SHOP.replace('attempts: 2, budget: share(10%)', 'attempts: 1'),
     );
-    expect(resultOf('saved/shop.yaml')).toBe(ofSender);
+    expect(resultOf(folder, 'saved/shop.yaml')).toBe(ofSender);
     // Nobody else could open the address of this file.
     expect(await page.isVisible('#share')).toBe(false);
     const copy = await saved('Save page');
@@ -171,26 +169,44 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     await stop();
   });
 
-  test('the labels of a wide diagram are legible beside the editor and on a phone, and the diagram can be zoomed', async () => {
-    const smallest = () =>
-      page.evaluate<number>(
-        "Math.min(...[...graph.querySelectorAll('text')].map((e) => e.getScreenCTM().a * e.getAttribute('font-size')))",
-      );
-    const overflow = () =>
-      page.evaluate('[graph.scrollWidth > graph.clientWidth, graph.scrollHeight > graph.clientHeight]');
-    await page.selectOption('#starts', { label: 'Photo feed' });
-    await page.waitForSelector('[data-name=cdn]');
-    await stop();
-    const legible = await smallest();
-    expect(legible).toBeGreaterThan(8.9);
-    await named('Zoom in').click();
-    expect(await smallest()).toBeGreaterThan(1.2 * legible);
-    await named('Fit').click();
-    expect(await overflow()).toEqual([false, false]);
-    await named('Fit').click();
-    await page.setViewportSize({ width: 390, height: 800 });
-    await expect.poll(overflow, PATIENT).toEqual([false, false]);
-    expect(await smallest()).toBeGreaterThan(8.9);
-    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
+  test('a final failure asks for no more runs, and all tables agree on a bound that was not checked to the end', async () => {
+    await page.evaluate(`location.hash = '${await fragmentOf(MARGINAL)}'; new Promise((done) => {
+      new MutationObserver((_, observer) => {
+        if (document.body.dataset.stage !== 'complete') return;
+        observer.disconnect();
+        done(run.click());
+      }).observe(document.body, { attributes: true });
+    })`);
+    const bound = { hasText: 'availability(users) >' };
+    expect(await page.textContent('.badge')).toBe('Fail');
+    expect(await page.textContent('main')).not.toContain('Use more runs');
+    expect(await page.locator('#checks li', bound).getAttribute('data-verdict')).toBe('so far');
+    expect(await page.locator('#report tr', bound).first().textContent()).toContain('met so far');
   });
+
+  test.runIf(effort(false, true))(
+    'the labels of a wide diagram are legible beside the editor and on a phone, and the diagram can be zoomed',
+    async () => {
+      const smallest = () =>
+        page.evaluate<number>(
+          "Math.min(...[...graph.querySelectorAll('text')].map((e) => e.getScreenCTM().a * e.getAttribute('font-size')))",
+        );
+      const overflow = () =>
+        page.evaluate('[graph.scrollWidth > graph.clientWidth, graph.scrollHeight > graph.clientHeight]');
+      await page.selectOption('#starts', { label: 'Photo feed' });
+      await page.waitForSelector('[data-name=cdn]');
+      await stop();
+      const legible = await smallest();
+      expect(legible).toBeGreaterThan(8.9);
+      await named('Zoom in').click();
+      expect(await smallest()).toBeGreaterThan(1.2 * legible);
+      await named('Fit').click();
+      expect(await overflow()).toEqual([false, false]);
+      await named('Fit').click();
+      await page.setViewportSize({ width: 390, height: 800 });
+      await expect.poll(overflow, PATIENT).toEqual([false, false]);
+      expect(await smallest()).toBeGreaterThan(8.9);
+      expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
+    },
+  );
 });

@@ -1,7 +1,8 @@
-/** What a user does on the page, in any browser. */
+/** A small design, and what a user does with it on the page. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
+import { foretellIn } from '../../support/foretell.js';
 
 export const SHOP = `duration: 4s
 runs: 2
@@ -13,8 +14,14 @@ clients:
     { target: api, arrivals: poisson(50/s), operations: { write: 100% }, attempts: 2, budget: share(10%) }
 expect:
   - availability(users) > 90%
-  - p50(users) < 1s
 `;
+
+/** The verdict and the digest of the command line, as the page writes them. */
+export function resultOf(folder: string, file: string): string {
+  const { stdout } = foretellIn(folder)('run', file, '--json', '--no-report', '--jobs', '1');
+  const { verdict, digest } = JSON.parse(stdout);
+  return `${verdict.toUpperCase()}, digest ${digest}`;
+}
 
 /** @param folder downloads go to its subfolder `saved` */
 export function usersOf(page: () => Page, folder: string) {

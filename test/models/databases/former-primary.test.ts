@@ -36,6 +36,6 @@ test.each([
 nodes: { db: { model: database, count: 3, params: { failoverAfter: 1s } } }
 faults: [ { at: 500ms, for: ${length}, crash: db/1 } ]`);
     const { times } = record.conditions.find(({ condition }) => condition === 'a replica is promoted');
-  expect(times > 0).toBe(isReported);
+    expect(times > 0).toBe(isReported);
   },
 );
