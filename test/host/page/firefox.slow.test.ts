@@ -86,7 +86,7 @@ describe.skipIf(executablePath === undefined)('in Firefox', () => {
     await page.click('#tab-faults');
     await page.select('#reach', 'the primary');
     await page.click('#palette button');
-    await page.click('.eligible .box');
+    await page.click('.eligible');
     await page.focus('.cm-content');
     await page.keyboard.down('Control');
     await page.keyboard.press('End');

@@ -25,7 +25,7 @@ const SLACK = 0.9;
 /** A small diagram is enlarged by at most this factor. */
 const SCALE_MAX = 1.4;
 const SCROLLBAR = 16;
-/** The shapes of layouts that are tried, relative to that of the area. */
+/** The shapes of layouts that are tried in an upright area, relative to that of the area. */
 const NARROWER = [1, 1 / 2, 1 / 4, 1 / 16];
 
 /** @param drawn called after the parts have been replaced */
@@ -93,8 +93,8 @@ export function createGraph(drawn: () => void) {
 }
 
 /**
- * Returns the first layout that is legible in the area, or else the first that need not scroll sideways. `fitting` is the
- * scale at which all of it is visible, and `legible` the scale at which it is shown at first.
+ * Returns the layout for the area. In an upright area, as on a phone, it is one that need not scroll sideways. `fitting` is
+ * the scale at which all of it is visible, and `legible` the scale at which it is shown at first.
  */
 function bestScene(diagram: Diagram, at_s: number | undefined, width: number, height: number) {
   // Rounding keeps the layout stable when the text above the diagram gains or loses a line.
@@ -114,7 +114,8 @@ function bestScene(diagram: Diagram, at_s: number | undefined, width: number, he
     return { scene, fitting, legible, isNarrow: fitting >= least || beside >= least };
   };
   return (
-    NARROWER.values()
+    (height > width ? NARROWER : [1])
+      .values()
       .map(tried)
       .find(({ isNarrow }) => isNarrow) ?? tried(1)
   );
