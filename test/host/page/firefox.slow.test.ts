@@ -83,6 +83,7 @@ describe.skipIf(executablePath === undefined)('in Firefox', () => {
     await shown().toBe(SHOP);
     await result();
 
+    await page.click('#zoom-fit');
     await page.click('#tab-faults');
     await page.select('#reach', 'the primary');
     await page.click('#palette button');

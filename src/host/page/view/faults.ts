@@ -17,7 +17,10 @@ export function offerFaults(add: (fault: string) => void, select: (part: Selecti
   function choose(fault: OfferedFault | undefined, isPressed = false): void {
     chosen = isPressed && fault?.label === chosen?.label ? undefined : fault;
     mark();
-    if (isPressed) graph.querySelector<SVGElement>('.eligible')?.focus();
+    const first = isPressed ? graph.querySelector<SVGElement>('.eligible') : null;
+    // The part may be outside the visible area of the diagram.
+    first?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    first?.focus();
   }
 
   /** Outlines the parts that accept the chosen fault. */
