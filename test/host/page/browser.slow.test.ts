@@ -340,7 +340,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
       await page.reload();
       await shown();
       expect(inAddress()).toBe(SHOP);
-      await page.getByRole('slider').first().press('ArrowRight');
+      await page.press('#load input', 'ArrowRight');
       await page.reload();
       expect(await shown()).toBe(SHOP.replace('50/s', '55/s'));
       await page.press('.cm-content', 'Control+End');
