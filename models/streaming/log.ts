@@ -15,6 +15,7 @@ import {
   type Router,
   sharded,
 } from '../../src/model/index.js';
+import { leaderRoles } from '../kit/leaders.js';
 import { MESSAGE_SIZE_EVENTS, rejectsSize } from '../kit/message-size.js';
 import { PROTOCOL_STATE } from '../kit/protocol-state.js';
 import { broker } from '../messaging/api.js';
@@ -98,6 +99,7 @@ export const log: Model<Log> = {
       held: () => [],
     }),
   ],
+  roles: leaderRoles,
   selectors: {
     leader: (nodes) =>
       nodes.filter(({ id, state }) => state && id === firstLeader(nodes)).map(({ id }) => id),

@@ -1,4 +1,5 @@
 /** Finds and creates elements. Strings become text nodes, never markup. */
+import { fromBase91 } from './base91.js';
 import { inflated } from './link.js';
 
 type Attributes = Readonly<Record<string, string | number>>;
@@ -38,15 +39,8 @@ export function refill(parent: Element, children: readonly Child[]): void {
   controls()[focused]?.focus({ preventScroll: true });
 }
 
-/** Shows a message at the bottom of the page, where screen readers announce it. An empty text removes it. */
-export function notify(text: string): void {
-  byId('notice').replaceChildren(
-    ...(text === '' ? [] : [text, button('×', () => notify(''), { 'aria-label': 'Close' })]),
-  );
-}
-
 /** Decompresses the part of the page that the element with this id contains. */
-export const part = (id: string): Response => new Response(inflated(byId(id).textContent));
+export const part = (id: string): Response => new Response(inflated(fromBase91(byId(id).textContent)));
 
 /** Returns a URL from which a web worker can start the part with this id. */
 export async function workerAddress(id: string): Promise<string> {

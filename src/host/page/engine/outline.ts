@@ -3,13 +3,18 @@
 import { capital } from '../../../../reports/charts/text.js';
 import { edgeName } from '../../../analysis/format.js';
 import { sumOf } from '../../../kernel/collect.js';
+import { SECOND } from '../../../kernel/time.js';
 import { printDistribution } from '../../../language/distributions/index.js';
 import { printValue } from '../../../language/print-settings.js';
+import { parseQuantity } from '../../../language/quantity.js';
+import { readValue } from '../../../language/read-value.js';
+import type { Setting } from '../../../language/setting.js';
 import type { AnyModel } from '../../../model/model.js';
 import type { ParamsSpec } from '../../../model/params.js';
 import type { Policy } from '../../../model/policy.js';
 import { unusedParams } from '../../../scenario/applies-when.js';
-import { calleesOf, isCalledBySteps } from '../../../scenario/policy-usage.js';
+import type { Ignored } from '../../../scenario/changes.js';
+import { calleesOf, isCalledBySteps, usageByClients, usageByNodes } from '../../../scenario/policy-usage.js';
 import { paramTree } from '../../../scenario/print.js';
 import type { NodeGroup, Scenario } from '../../../scenario/scenario.js';
 import { copiesAfter, valuesIn, withInherited } from '../../../scenario/settings.js';
@@ -17,9 +22,11 @@ import type { Models } from '../../../scenario/source.js';
 import { dailyIn, rateRange } from '../../../scenario/time-of-day.js';
 import { numbersIn, scaled } from '../../../scenario/vary.js';
 import { defaultsFor, POLICY_DEFAULTS, withTimeoutOfDeadline } from '../../../sim/calls/defaults.js';
+import { type Usage, unusedIn } from '../../../sim/calls/no-effect.js';
 import { POLICY } from '../../../sim/calls/policy.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
-import type { Outline, Parameter, ParameterGroup, Part } from '../messages.js';
+import type { FaultOffers, Outline, Parameter, ParameterGroup, Part, PlannedFault } from '../messages.js';
+import { faultsOf, offersOf } from './offers.js';
 
 /** The scalar values that the file contains, by path. */
 type Written = ReadonlyMap<string, string>;
@@ -41,7 +48,12 @@ const LABELS = new Map([
   ['balance', 'Load balancing'],
 ]);
 
-export function outlineOf(scenario: Scenario, text: string, models: Models): Outline {
+export function outlineOf(
+  scenario: Scenario,
+  text: string,
+  models: Models,
+  ignored: readonly Ignored[] = [],
+): Outline {
   const { name, question, clients, nodes, network } = scenario;
   const copies = copiesAfter(text, []);
   const originals = new Set(copies.values());
@@ -56,22 +68,47 @@ export function outlineOf(scenario: Scenario, text: string, models: Models): Out
   const counts = clients
     .filter(({ arrivals, script }) => arrivals.kind === 'closed' && script === undefined)
     .map((group) => ({ path: `clients.${group.name}.count`, value: String(group.count) }));
-  const faults = new Set([...written.keys()].flatMap((path) => /^faults\.\d+/.exec(path) ?? []));
   const modelOf = (group: string) => models.get(nodes.find((each) => each.name === group)!.model)!;
+  const offers = offersOf(scenario, models, written.has('duration'));
   return {
     name,
     question,
     expectations: scenario.expect.map((each) => each.text),
     parts: [
-      ...clients.flatMap((group) => clientParts(group, written)),
+      ...clients.flatMap((group) => clientParts(group, nodes, written)),
       ...nodes.flatMap((group) => nodeParts(group, nodes, modelOf, written)),
       { name: 'All links', about: 'network', groups: [{ title: 'Network', parameters: links }] },
     ],
-    duration_s: written.has('duration') ? scenario.duration / 1e9 : undefined,
-    faults: [...faults].map((path, i) => ({ title: `Fault ${i + 1}`, parameters: below(written, path) })),
+    faults: plannedFaults(written, scenario, offers),
+    offers,
+    ineffective: ignored.map(({ path }) => path).filter((path) => below(written, path).length > 0),
     load: rates.length > 0 ? rates : counts,
     ...peakOf(scenario),
   };
+}
+
+function plannedFaults(
+  written: Written,
+  scenario: Scenario,
+  { end_s }: FaultOffers,
+): readonly PlannedFault[] {
+  const paths = new Set([...written.keys()].flatMap((path) => /^faults\.\d+/.exec(path) ?? []));
+  return [...paths].map((path, i) => {
+    const { fields } = faultsOf(scenario).find(({ name }) => written.has(`${path}.${name}`)) ?? {};
+    const parameters = below(written, path).map((each): Parameter => {
+      const key = each.path.slice(path.length + 1);
+      if (key === 'at') return { ...each, max: latestStart(each.value, end_s) };
+      const { doc = '', options, min, max, kind } = fields?.[key] ?? {};
+      return { ...each, about: doc, options, ...(kind !== 'ratio' && { min, max }) };
+    });
+    return { path, title: `Fault ${i + 1}`, parameters };
+  });
+}
+
+/** A fault must begin within the run. Returns the limit in the unit of `at`. */
+function latestStart(at: string, end_s: number | undefined): number | undefined {
+  const unit = parseQuantity('duration', `1${numbersIn(at)[0]?.unit}`);
+  return unit.ok && end_s !== undefined ? (end_s * SECOND - 1) / unit.value : undefined;
 }
 
 /** Groups may peak at different times, so the peak of their sum can be lower than the sum of their peaks. */
@@ -83,14 +120,14 @@ function peakOf({ clients }: Scenario): Pick<Outline, 'peakFactor'> {
   return { peakFactor: (steady + peak) / (steady + sumOf(daily, ({ mean }) => mean)) };
 }
 
-function clientParts(group: ClientGroup, written: Written): readonly Part[] {
+function clientParts(group: ClientGroup, nodes: readonly NodeGroup[], written: Written): readonly Part[] {
   const path = `clients.${group.name}`;
   const own = withDefaults(written, path, { count: String(group.count) }).filter(
     (each) => !Object.hasOwn(POLICY, each.path.slice(path.length + 1)) && each.path !== `${path}.target`,
   );
   const isShare = (each: Parameter) => each.path.startsWith(`${path}.operations.`);
   const mix = below(written, `${path}.operations`);
-  const policy = policyGroups(written, path, group);
+  const policy = policyGroups(written, path, group, usageByClients(group, countIn(nodes)));
   const groups = [
     { title: 'Workload', parameters: own.filter((each) => !isShare(each)) },
     { title: 'Operation mix', parameters: mix.length > 1 ? mix : [] },
@@ -100,6 +137,10 @@ function clientParts(group: ClientGroup, written: Written): readonly Part[] {
     callsPart(group.name, group.target, policy),
   ];
 }
+
+/** A group that changes size has no fixed count. */
+const countIn = (nodes: readonly NodeGroup[]) => (name: string) =>
+  nodes.find((each) => each.name === name && each.lifecycle === undefined)?.count;
 
 function callsPart(from: string, to: string, groups: Part['groups']): Part {
   return { name: edgeName({ from, to }), ends: [from, to], about: 'calls', groups };
@@ -124,13 +165,15 @@ function nodeParts(
     if (unused.includes(key) && !written.has(at)) return [];
     const options =
       spec.kind === 'choice' ? spec.options : spec.kind === 'flag' ? ['true', 'false'] : undefined;
-    return [{ ...parameter(written, at, key, String(value)), about: spec.doc, options }];
+    const { min, max } = spec.kind === 'count' ? spec : {};
+    return [{ ...parameter(written, at, key, String(value)), about: spec.doc, options, min, max }];
   });
   const counts = params.filter((each) => specs[each.path.split('.').at(-1)!]?.kind === 'count');
   const isMain = (each: Parameter) => !each.isDefault || counts.slice(0, DEFAULT_COUNTS_MAX).includes(each);
   const replicas = {
     ...parameter(written, `${path}.count`, 'replicas', '1'),
     about: 'Number of nodes in the group',
+    max: model.countMax,
   };
   const devices = ['resources', 'runtime', 'clock', 'disk'].flatMap((key) =>
     below(written, `${path}.${key}`, path),
@@ -148,7 +191,8 @@ function nodeParts(
     const called = nodes.find(({ name }) => name === to);
     const defaults = defaultsFor(POLICY_DEFAULTS, modelOf(to), called);
     const policy = { ...(hasDefaults && defaults), ...withTimeoutOfDeadline(group.calls[to] ?? {}) };
-    return callsPart(group.name, to, policyGroups(written, `${path}.calls.${to}`, policy));
+    const usage = usageByNodes(group, to, countIn(nodes));
+    return callsPart(group.name, to, policyGroups(written, `${path}.calls.${to}`, policy, usage));
   });
   return [{ name: group.name, about: group.model, groups }, ...calls];
 }
@@ -170,16 +214,35 @@ function stepGroups(written: Written, path: string): readonly ParameterGroup[] {
   }));
 }
 
-function policyGroups(written: Written, path: string, policy: Partial<Policy>): readonly ParameterGroup[] {
-  const property = <K extends keyof Policy>(key: K): Parameter => {
-    const value = String(printValue(policy[key], POLICY[key]) ?? '');
-    return {
-      ...parameter(written, `${path}.${key}`, key, value),
-      about: POLICY[key].doc ?? '',
-      examples: POLICY[key].examples,
+/** Offers only the values that would have an effect, and omits a key that has none of them. */
+function policyGroups(
+  written: Written,
+  path: string,
+  policy: Partial<Policy>,
+  usage: Usage,
+): readonly ParameterGroup[] {
+  const property = <K extends keyof Policy>(key: K): Parameter[] => {
+    const setting: Setting = POLICY[key];
+    const value = String(printValue(policy[key], setting) ?? '');
+    const isUnused = (example: string) => {
+      const read = readValue(example, setting);
+      return read.ok && unusedIn({ ...policy, [key]: read.value }, usage).some((each) => each.key === key);
     };
+    const examples = setting.examples?.filter((each) => !isUnused(each));
+    const own = parameter(written, `${path}.${key}`, key, value);
+    if (own.isDefault && examples !== undefined && examples.length < 2 && setting.examples!.length > 1)
+      return [];
+    const options = setting.kind === 'flag' ? ['true', 'false'] : setting.options;
+    return [
+      {
+        ...own,
+        about: setting.doc ?? '',
+        examples,
+        options: options?.includes(own.value) ? options : undefined,
+      },
+    ];
   };
-  const all = (Object.keys(POLICY) as (keyof Policy)[]).map(property);
+  const all = (Object.keys(POLICY) as (keyof Policy)[]).flatMap(property);
   const isMain = (each: Parameter) =>
     !each.isDefault || MAIN_POLICY.includes(each.path.slice(path.length + 1));
   return [
