@@ -88,6 +88,7 @@ export function cached(
   const use = { ...layout, reads, removes, removedCopies: p.invalidation === 'ttl' ? 0 : layout.copies };
   return [
     p.invalidation === 'versioned-keys' && demand.ignores('the look-ups of versions', 'all'),
+    p.holdOff > 0 && demand.ignores('the reads that miss during holdOff', 'all'),
     lookedUp(p, load, use, (missing) => (store ? demand.times(missing, store) : demand.answer({ missing }))),
   ];
 }

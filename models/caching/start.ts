@@ -35,6 +35,8 @@ export interface Behaviour {
   readonly idleMax: Duration;
   /** A lookup renews an entry that expires within this time. */
   readonly refreshAhead: Duration;
+  /** Time after a delete or a write of a key in which a lookup does not store it. */
+  readonly holdOff?: Duration;
   /** Set if the group itself assigns each key to `replicas` nodes. */
   readonly sharding?: { readonly replicas: number; holds(key: number): boolean } | undefined;
   /** Set if an entry that is copied from another cache of this kind keeps its original expiry time. */
@@ -77,6 +79,8 @@ export interface Past<V = unknown> {
    * @param count the number of entries that the node stores itself
    */
   recall(place: Place, now: number, count: number, onEvicted?: () => void): Recalled<V> | undefined;
+  /** The last delete or write of the key in the history that `recall` samples at `now`, or `-Infinity`. */
+  changedAt?(place: Place, now: number): number;
   /** The mean number of entries in the steady state. */
   count?(): number;
   /** Uses to apply before the run, so that the eviction policy reaches its own steady state. `from` is negative. */
@@ -117,6 +121,8 @@ export class StartedCache<V> implements Cache<V> {
   private known: KeySet | undefined = undefined;
   /** If set, it may give a value to keep in place of another, so that entries share one. That value bypasses `Format.restore`. */
   shared: ((value: V) => V | undefined) | undefined = undefined;
+  /** For each changed key, the end of its hold-off. */
+  private readonly holdOffs = new Map<Json, number>();
 
   /** Creates the cache of a node. `prepared` is the last argument of `init`. */
   constructor(
@@ -148,6 +154,7 @@ export class StartedCache<V> implements Cache<V> {
       replay(this, format, use);
     }
     replayedAt = undefined;
+    for (const [name, end] of this.holdOffs) if (end <= 0) this.holdOffs.delete(name);
     const hottest = past?.hottest;
     const hot =
       hottest &&
@@ -224,6 +231,19 @@ export class StartedCache<V> implements Cache<V> {
     return this.cache.delete(name);
   }
 
+  /** Begins the hold-off of a key that is deleted or written. */
+  changed(name: Json, at?: number): void {
+    const { holdOff } = this.format;
+    if (holdOff) this.holdOffs.set(name, (at ?? this.clock.monotonicClock()) + holdOff);
+  }
+
+  /** Whether the result of a fetch that has taken this long is refused, because it began during a hold-off. */
+  isHeldOff(name: Json, took: Duration): boolean {
+    if (!this.format.holdOff) return false;
+    this.recall(name);
+    return this.clock.monotonicClock() - took < (this.holdOffs.get(name) ?? -Infinity);
+  }
+
   /** The entries from before the run take memory, although they are stored only at their first use. */
   count(): number {
     return Math.max(this.cache.count(), this.past?.count?.() ?? 0);
@@ -271,8 +291,12 @@ export class StartedCache<V> implements Cache<V> {
     if (!this.learn(name)) return false;
     const { format, cache } = this;
     const place = format.placeOf(name);
-    const recalled =
-      place && this.past!.recall(place, this.clock.monotonicClock(), cache.lastCount(), this.evicted);
+    const now = this.clock.monotonicClock();
+    if (place && format.holdOff) {
+      const changedAt = this.past!.changedAt?.(place, now) ?? -Infinity;
+      if (changedAt + format.holdOff > now) this.changed(name, changedAt);
+    }
+    const recalled = place && this.past!.recall(place, now, cache.lastCount(), this.evicted);
     if (recalled === undefined) return false;
     if (this.#hot?.has(place!))
       this.#hot.holdsUntil(place!.key, this.dueAt(recalled.value, recalled.expiresAt));
@@ -288,15 +312,17 @@ export class StartedCache<V> implements Cache<V> {
   }
 }
 
-function replay<V>(cache: Cache<V>, format: Format<V>, use: PastUse<V>): void {
+function replay<V>(cache: StartedCache<V>, format: Format<V>, use: PastUse<V>): void {
   const { kind, at, sample } = use;
   const name = format.nameOf(use);
+  if (kind !== 'lookup') cache.changed(name);
   if (kind === 'delete') {
     cache.delete(name);
     return;
   }
   const found = kind === 'lookup' ? cache.get(name) : undefined;
   if (found !== undefined && !format.renews(found, at)) return;
+  if (kind === 'lookup' && cache.isHeldOff(name, 0)) return;
   const { value, expiresAt } = format.restore({
     value: sample.value,
     storedAt: at,

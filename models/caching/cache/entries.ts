@@ -25,19 +25,14 @@ export function fill(state: State, name: Json, item: Item, lease: number, ctx: C
     ctx.sometimes('a fill has lost its lease');
     return;
   }
-  if (
-    state.holdOffs.size > 0 &&
-    ctx.monotonicClock() - (item.took ?? 0) < (state.holdOffs.get(name) ?? -Infinity)
-  )
-    return;
+  if (state.entries.isHeldOff(name, item.took ?? 0)) return;
   if (state.leases.size > 0) state.leases.delete(name);
   put(state, name, item, ctx, ttl);
 }
 
 export function applyChange(state: State, change: Change, ctx: Ctx): void {
-  const { holdOff } = ctx.params;
   state.leases.delete(change.name);
-  if (holdOff > 0) state.holdOffs.set(change.name, ctx.monotonicClock() + holdOff);
+  state.entries.changed(change.name);
   if ('value' in change) put(state, change.name, { result: ok(change.value), took: null }, ctx);
   else state.entries.delete(change.name);
 }

@@ -45,8 +45,6 @@ export interface State {
   readonly leases: Map<Json, number>;
   /** The expiry time of each key's fetch lock. */
   readonly locks: Map<Json, Duration>;
-  /** For each invalidated key, the time until which fetched values are not cached. */
-  readonly holdOffs: Map<Json, Duration>;
   /** The writes that the store has not confirmed yet. Defined only with `writePolicy: behind`. */
   readonly unflushed: Map<Json, Unflushed> | undefined;
   /** Keys whose flush is due and not confirmed yet. */
@@ -79,7 +77,6 @@ export const createState = (ctx: Ctx, prepared: unknown, placement = unsharded(c
   refill: refillOf(prepared, ctx, placement.sharding && placement.sharding.replicas / ctx.members.length),
   leases: new Map(),
   locks: new Map(),
-  holdOffs: new Map(),
   unflushed: ctx.params.writePolicy === 'behind' ? new Map() : undefined,
   overdue: new Set(),
 });
@@ -93,6 +90,7 @@ const createEntries = (ctx: Ctx, prepared: unknown, { sharding }: Placement): St
       settings: ctx.params,
       idleMax: Infinity,
       refreshAhead: ctx.params.refreshAhead,
+      holdOff: ctx.params.holdOff,
       sharding,
       placeOf: (key) => (typeof key === 'number' ? { space: '', key } : undefined),
       nameOf: ({ key }) => key,

@@ -44,3 +44,22 @@ test('a cache starts warm behind a CDN that passes very few reads', () => {
   const system = webStack({ capacity: 'unlimited' }, { operations: { view: '100%' } }, '99.9%');
   expect(hitRatio(system, 'warm', 0, 20, 1)).toBe(100);
 });
+
+const WRITES = { operations: { read: '90%', write: '10%' }, keys: 'uniform(2000)' };
+
+// A key has 0.05 writes a second, so 22 % of the keys are in their hold-off.
+test.for<[string, object]>([
+  ['no expiry', {}],
+  ['a TTL', { ttl: '8s' }],
+  ['LRU eviction', { capacity: 1000 }],
+  ['a replay of FIFO', { capacity: 1400, eviction: 'fifo' }],
+])('a warm start includes the hold-offs that earlier writes have begun, with %s', ([, params]) => {
+  const system = through({ capacity: 'unlimited', holdOff: '5s', ...params }, WRITES);
+  const long = hitRatio(system, 'cold', 30, 120, 1);
+  expect(Math.abs(hitRatio(system, 'warm', 0, 3, 15) - long)).toBeLessThan(1);
+});
+
+test('the hit ratio with a hold-off is that without it, times the probability of no write in that time', () => {
+  const system = through({ capacity: 'unlimited', holdOff: '5s' }, WRITES);
+  expect(Math.abs(hitRatio(system, 'warm', 0, 1, 40) - 90 * Math.exp(-0.25))).toBeLessThan(1);
+});

@@ -25,6 +25,8 @@ export interface KeyLoad {
   readonly lookups: readonly Lookups[];
   readonly deletes: number;
   readonly writes: number;
+  /** The time after a delete or a write in which lookups store nothing. */
+  readonly holdOff: number;
 }
 
 export interface Lifetime {
@@ -54,10 +56,18 @@ export function meanLife(load: KeyLoad, { ttl, jitter, refreshAhead, idleMax }: 
   );
 }
 
+/**
+ * The share of the time that is not in the hold-off after a delete. Changes are Poisson, so the rest of the time is distributed as
+ * all of it would be without a hold-off. A write stores an entry, which is taken to outlast its hold-off.
+ */
+const fillable = ({ deletes, writes, holdOff }: KeyLoad): number =>
+  1 - deletes * survival(deletes + writes, holdOff);
+
 /** The share of the lookups that fetch the key. It equals the share of the time in which the key is not cached. */
 export function missRatio(load: KeyLoad, lifetime: Lifetime): number {
   const life = meanLife(load, lifetime);
-  return life === Infinity ? 0 : Math.max(0, 1 - load.writes * life) / (1 + lookupRate(load) * life);
+  const missing = life === Infinity ? 0 : Math.max(0, 1 - load.writes * life) / (1 + lookupRate(load) * life);
+  return missing + (1 - missing) * (1 - fillable(load));
 }
 
 /** The probability that the key was used within `time` and not deleted since. */
@@ -67,7 +77,7 @@ export function usedWithin(load: KeyLoad, time: number): number {
   if (uses === 0) return 0;
   let unused = 1 - (deletes + writes) * survival(deletes + writes, time);
   for (const each of lookups) unused *= idleBeyond(each, time);
-  return ((1 - unused) * uses) / (uses + deletes);
+  return (fillable(load) * (1 - unused) * uses) / (uses + deletes);
 }
 
 /**
@@ -76,7 +86,7 @@ export function usedWithin(load: KeyLoad, time: number): number {
  */
 export function storedWithin(load: KeyLoad, time: number): number {
   const uses = lookupRate(load) + load.writes;
-  return uses / (uses + load.deletes + 1 / time);
+  return (fillable(load) * uses) / (uses + load.deletes + 1 / time);
 }
 
 /** What the sample of one key draws on, and the times of its entry. */
@@ -84,6 +94,8 @@ export interface History {
   storedAt: number;
   usedAt: number;
   expiresAt: number;
+  /** The last delete or write, which is set even if there is no entry. */
+  changedAt: number;
   /** The next uniform number. */
   draw(): number;
   /** Whether an entry with this idle time at time 0 has been evicted since. */
@@ -98,14 +110,15 @@ const exponential = (mean: number, history: History) =>
  * lookup that must have missed, and then follows the entry forward. Returns whether there is one, and sets its times in `history`.
  */
 export function sampleEntry(load: KeyLoad, lifetime: Lifetime, now: number, history: History): boolean {
-  const { lookups, deletes, writes } = load;
+  const { lookups, deletes, writes, holdOff } = load;
   if (lifetime.ttl < Infinity || lookups.length !== 1 || lookups[0]!.dead > 0)
     return followEntry(load, lifetime, now, history);
   // Without expiry, the last of the Poisson lookups and the last change decide. The draws are those of the general case.
   history.draw();
   const lookedUpAt = -exponential(lookups[0]!.wait, history);
   const changedAt = -exponential(1 / (deletes + writes), history);
-  if (lookedUpAt <= changedAt && history.draw() * (deletes + writes) >= writes) return false;
+  history.changedAt = changedAt;
+  if (lookedUpAt <= changedAt + holdOff && history.draw() * (deletes + writes) >= writes) return false;
   const usedAt = Math.max(lookedUpAt, changedAt);
   history.storedAt = history.usedAt = Math.floor(usedAt);
   history.expiresAt = Infinity;
@@ -113,7 +126,7 @@ export function sampleEntry(load: KeyLoad, lifetime: Lifetime, now: number, hist
 }
 
 function followEntry(
-  { lookups, deletes, writes }: KeyLoad,
+  { lookups, deletes, writes, holdOff }: KeyLoad,
   { ttl, jitter, refreshAhead, idleMax }: Lifetime,
   now: number,
   history: History,
@@ -133,13 +146,16 @@ function followEntry(
   const quiet = arriving === undefined ? 0 : arriving.dead - now;
   if (-changedAt < quiet && draw() * changes < arriving!.cutShort)
     changedAt = -quiet - exponential(1 / changes, history);
+  history.changedAt = changedAt;
+  const fillsFrom = changedAt + holdOff;
+  const usedAt = Math.max(changedAt, ...previous);
 
   const times: number[] = [];
   const limit = ttl === Infinity ? 1 : LOOKUPS_BACK * (1 + draw());
   let begins: 'change' | 'miss' | 'unknown' = 'unknown';
   while (begins === 'unknown' && times.length < limit) {
     const at = Math.max(...previous);
-    if (at <= changedAt) begins = 'change';
+    if (at <= fillsFrom) begins = 'change';
     else if (times.length > 0 && times.at(-1)! - at >= Math.min(ttl, idleMax)) begins = 'miss';
     else {
       times.push(at);
@@ -148,15 +164,14 @@ function followEntry(
     }
   }
   if (begins === 'change' && draw() * changes < writes) times.push(changedAt);
-  const usedAt = times[0];
-  if (usedAt === undefined || history.isEvicted(-usedAt)) return false;
+  if (times.length === 0 || history.isEvicted(-usedAt)) return false;
   let storedAt = times.at(-1)!;
   let expiresAt = storedAt + life();
   if (begins === 'unknown' && ttl < Infinity) {
     // A popular key is refetched as soon as it expires, so its age is uniformly distributed unless a write reset it.
     const longer = Math.max(expiresAt - storedAt, draw() < jitter / 3 ? life() : 0);
     const cycle = Math.max(1, longer - refreshAhead);
-    storedAt -= changedAt > -Infinity ? (storedAt - changedAt) % cycle : draw() * cycle;
+    storedAt -= changedAt > -Infinity ? (storedAt - fillsFrom) % cycle : draw() * cycle;
     expiresAt = storedAt + longer;
   }
   for (let i = times.length - 2; i >= 0; i--)

@@ -83,6 +83,12 @@ class SampledPast implements Past {
     history.expiresAt -= span;
     return history;
   }
+
+  changedAt(place: Place, now: number): number {
+    this.history.changedAt = -Infinity;
+    this.recall(place, now, 0);
+    return Math.floor(this.history.changedAt) - this.span;
+  }
 }
 
 /** One object serves all keys of a node in turn. */
@@ -91,6 +97,7 @@ class KeyHistory implements History, Recalled {
   storedAt = -0;
   usedAt = -0;
   expiresAt = -0;
+  changedAt = -0;
   private seed = -0;
   private draws = 0;
   private now = -0;

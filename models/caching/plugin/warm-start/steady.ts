@@ -92,12 +92,13 @@ export function steadyStates(usages: readonly Usage[], flows: readonly Flow[]): 
     return new Array<Lookups>(sources).fill({ rate: rate / sources, dead, wait, cutShort: load.deletes });
   }
 
-  function loadsOf(uses: readonly Use[], node: number): KeyLoad[] {
+  function loadsOf(uses: readonly Use[], node: number, holdOff: number): KeyLoad[] {
     const sources = [...Map.groupBy(uses, ({ behind }) => behind.join()).values()];
     return ends.map((_, band) => ({
       lookups: sources.flatMap((own) => streamsOf(own, node, band)),
       deletes: sumOf(uses, ({ flow, deletes }) => keyRates[flow]![band]! * deletes[node]!),
       writes: sumOf(uses, ({ flow, writes }) => keyRates[flow]![band]! * writes[node]!),
+      holdOff,
     }));
   }
 
@@ -105,12 +106,13 @@ export function steadyStates(usages: readonly Usage[], flows: readonly Flow[]): 
     const spaces = [...Map.groupBy(usage.uses, ({ space }) => space)].filter(([space]) =>
       usage.samples.has(space),
     );
+    const { holdOff = 0 } = usage.behaviour;
     const alike = new Map<string, Steady>();
     const stateOf = (node: number) => {
       const id = usage.uses
         .map(({ lookups, deletes, writes }) => [lookups[node], deletes[node], writes[node]])
         .join();
-      const loads = () => new Map(spaces.map(([space, uses]) => [space, loadsOf(uses, node)]));
+      const loads = () => new Map(spaces.map(([space, uses]) => [space, loadsOf(uses, node, holdOff)]));
       return alike.get(id) ?? put(alike, id, steadyOf(usage, loads(), ends));
     };
     nodes.set(
