@@ -45,6 +45,12 @@ export function reasonText(reason: Reason): string {
       return `${reasonFact(reason)}. To see the longest back-off, use --set duration=${reason.needs_s}s`;
     case 'resizing':
       return `${reasonFact(reason)}. Use --set duration=${reason.needs_s}s, or start the group at the size at which it settles`;
+    case 'remaining plan':
+      return `${reasonFact(reason)}. To follow it further, raise effort, as in --set effort=4, or state continue: false if later times do not matter`;
+    case 'lucky placement':
+      return `${reasonFact(reason)}. Use --runs ${reason.runsNeeded}`;
+    case 'unreached timer':
+    case 'inexact start':
     case 'remaining load':
       return `${reasonFact(reason)}. Use --set duration=${reason.needs_s}s, or continue: false if later times do not matter`;
     case 'deferred work':
@@ -100,6 +106,14 @@ export function reasonFact(reason: Reason): string {
       return `the queue for the ${reason.resource} of ${reason.group} has not settled after ${secondsText(reason.at_s)}: it wanders around ${formatCount(Math.round(reason.level))}, as it would at exactly 100 % load`;
     case 'remaining load':
       return `the runs end before the load does, at ${secondsText(reason.needs_s)}`;
+    case 'remaining plan':
+      return `the runs end before the ${reason.plan} of ${reason.group} does`;
+    case 'unreached timer':
+      return `the runs end before ${reason.name} (${roughTime(reason.at_s)}), which could break an expectation`;
+    case 'inexact start':
+      return `the start of ${reason.group} is not its steady state, because ${reason.explanation}. The runs end while that could still decide a bound`;
+    case 'lucky placement':
+      return `chance decides where connections go, and ${formatCount(reason.runs, 'run')} can miss a bad placement`;
     case 'deferred work':
       return `the runs end before work that is put off for ${secondsText(reason.delay_s)} comes back to ${reason.group}, and that load could break a bound`;
     case 'dormant defect':

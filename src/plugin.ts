@@ -20,6 +20,7 @@ export type { StaleRead } from './analysis/check/staleness.js';
 export type { Operation } from './analysis/history/history.js';
 export type { Metrics, OperationStats } from './analysis/metrics/metrics.js';
 export { type Emitted, eventsOf, resultOf } from './analysis/observed.js';
+export type { InexactStart, PreparedStart } from './analysis/record/prepared-start.js';
 export type { Spec } from './analysis/results/chart.js';
 export type { ExpectationResult, ReportData, Row } from './analysis/results/result.js';
 export type { SweepPoint, SweepResult } from './analysis/results/sweep.js';

@@ -14,7 +14,6 @@ import { staleReads } from './plugin/stale-reads.js';
 import { stampedes } from './plugin/stampedes.js';
 import { unreadCaches } from './plugin/unread.js';
 import { warmStart } from './plugin/warm-start.js';
-import { cacheWarnings } from './plugin/warnings.js';
 import { redis } from './redis.js';
 import { cachingService } from './service.js';
 
@@ -26,7 +25,6 @@ export const caching = defineFamily({
   faults: [respond],
   explanations: [staleReads],
   ineffective: [unreadCaches],
-  warnings: [cacheWarnings],
   sweepCharts: [stampedes, hitRatio, cacheByVariant],
   products,
 });

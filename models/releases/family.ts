@@ -9,8 +9,8 @@ import { gentlerBackfill } from './plugin/gentler-backfill.js';
 import { overwrittenRows } from './plugin/overwrites.js';
 import { products } from './plugin/products.js';
 import { gatedCanary, gateOnLag, oneNodeAtATime, soundVersions } from './plugin/proposals.js';
+import { roundedStages } from './plugin/rounded-stages.js';
 import { moveWarnings, unfinishedMove } from './plugin/unfinished-move.js';
-import { warnings } from './plugin/warnings.js';
 import { rollout } from './rollout.js';
 
 export const releases = defineFamily({
@@ -21,7 +21,7 @@ export const releases = defineFamily({
   expectations: [pages, noPages],
   explanations: [overwrittenRows],
   doubts: [unfinishedMove],
-  warnings: [moveWarnings, warnings],
+  warnings: [moveWarnings, roundedStages],
   proposals: [soundVersions, gatedCanary, gateOnLag, oneNodeAtATime, gentlerBackfill],
   products,
 });

@@ -68,6 +68,10 @@ export function briefReason(
   if (main.kind === 'drift' || main.kind === 'wandering queue') return `${main.group} has not settled`;
   if (main.kind === 'remaining load') return 'runs end before the load does';
   if (main.kind === 'deferred work') return 'runs end before deferred work returns';
+  if (main.kind === 'remaining plan') return `runs end before the ${main.plan} does`;
+  if (main.kind === 'unreached timer') return `runs end before ${main.name}`;
+  if (main.kind === 'inexact start') return `the start of ${main.group} is inexact`;
+  if (main.kind === 'lucky placement') return 'too few runs';
   if (main.kind === 'near collapse') return 'it may collapse within 30 days';
   if (main.kind === 'rare episode') return `the ${main.name} was not reached`;
   if (main.kind === 'lasting episode') return `the effects of the ${main.name} add up`;

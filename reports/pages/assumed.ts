@@ -29,6 +29,7 @@ export function assumedInWords(assumed: Assumed): string {
     keys[0] === 'calls'
       ? `${keys.slice(2).join(' ')} of calls from ${group} to ${keys[1]}`
       : `${keys.join(' ')} of ${group}`;
+  if (assumed.effect === 'approximated') return textOf(assumed, `The ${name} (${assumed.value})`);
   return textOf(
     assumed,
     `Default ${keys.length > 0 ? name.replace(/^\S+/, spaced) : assumed.setting} (${assumed.value})`,
@@ -36,13 +37,15 @@ export function assumedInWords(assumed: Assumed): string {
 }
 
 function textOf(
-  { setting, value, effect, event, end, amount }: Assumed,
+  { setting, value, effect, event, explanation, end, amount }: Assumed,
   assumption = `${setting}=${value}`,
 ): string {
   const number = amount >= 100 ? formatCount(Math.round(amount)) : trimZeros(formatNumber(amount, 2));
   const requests = `${number} ${number === '1' ? 'request' : 'requests'} per run`;
 
   switch (effect) {
+    case 'approximated':
+      return `${assumption}: ${explanation}`;
     case 'load':
       return assumption;
     case 'timed out':

@@ -16,6 +16,7 @@ import type { Observed } from './observed.js';
 import type { DeferredWork } from './record/deferred.js';
 import type { ImpliedEpisode } from './record/implied-episodes.js';
 import type { KeyTally } from './record/key-tally.js';
+import type { PreparedStart } from './record/prepared-start.js';
 import type { Slices } from './record/slices.js';
 import type { TimeSeries } from './record/time-series.js';
 import type { Misfit } from './results/machines.js';
@@ -108,6 +109,7 @@ export interface RunRecord extends Observed {
   readonly keyTallies?: ReadonlyMap<string, KeyTally>;
   /** What the families' preparations report about the initial state of each node group. */
   readonly prepared?: ReadonlyMap<string, unknown>;
+  readonly starts?: readonly PreparedStart[];
   /** The same run in each outage, if bounds are read there. */
   readonly duringOutages?: readonly RunRecord[];
   /** If the run ended with final reads, the parts that they have extended. No other field of the record includes those reads. */

@@ -1,12 +1,11 @@
 /**
- * The catalogue of warnings. A warning is a kind with values, and never changes a verdict. It points to a mistake in the
- * file, to a pass that may be luck, or to something that the runs leave out.
+ * The catalogue of warnings. A warning is a kind with values, and never changes a verdict. It points to a likely mistake in the
+ * file, or to something that the file does not ask about. A doubt about the verdict itself is one of its reasons instead.
  *
  * The types, the wording and docs/reference/warnings.md all come from the entries below.
  */
 import { firstFew, listed } from '../kernel/text.js';
 import { SECOND } from '../kernel/time.js';
-import { printMemory } from '../language/pod-quantity.js';
 import { percentNotation } from '../language/quantity-format.js';
 import { formatCount, formatDuration, formatRatio } from './format.js';
 import type { ReadonlyDeep } from './results/definition.js';
@@ -32,8 +31,6 @@ const entry = <Values>(about: string, example: Values, text: (values: Values) =>
 });
 
 const time = (seconds: number) => formatDuration(Math.round(seconds * SECOND));
-const someRuns = (count: number, runs: number) =>
-  runs === 1 ? 'the run' : `${formatCount(count)} of ${formatCount(runs, 'run')}`;
 
 export const WARNINGS = {
   // Mistakes in the file.
@@ -70,37 +67,13 @@ export const WARNINGS = {
         : `The backfill of ${group} copies only ${rows} of the ${keys} keys of ${clients}. Use --set nodes.${group}.params.backfillRows=${keys}`,
   ),
 
-  // Passes that may be luck.
-  'lucky placement': entry(
-    'Few, long-lived connections can load the nodes unevenly in other runs.',
-    { runs: 3, runsNeeded: 20 },
-    ({ runs, runsNeeded }) =>
-      `Chance decides where connections go, and ${formatCount(runs, 'run')} can miss a bad placement. Use --runs ${runsNeeded}`,
-  ),
-
-  // Results that depend on where the run begins or ends.
-  'inexact warm start': entry(
-    'The steady state of a cache could not be computed, or only approximately.',
-    { group: 'redis', isWarm: false, explanation: 'the keys of users have no fixed popularity' },
-    ({ group, isWarm, explanation }) =>
-      isWarm
-        ? `The warm start of ${group} is approximate, because ${explanation}. Check the hit ratio with a longer warmUp`
-        : `The cache ${group} could not start warm, because ${explanation}. Use a warmUp in which the cache can fill, and set start: cold to remove this warning`,
-  ),
+  // What the file leaves open, or does not ask about.
   'unfinished plan': entry(
-    'A release, a migration or a move between stores outlasts the measured period. Without `duration`, a run measures all of it.',
+    'A release, a migration or a move between stores outlasts the measured period. A pass follows it to its end, unless the file has `continue: false`. Without `duration`, a run measures all of it.',
     { plan: 'release', group: 'deploy' },
     ({ plan, group }) =>
       `The measured period ends during the ${plan} of ${group}, so the metrics cover only a part of it`,
   ),
-  'lasting defect': entry(
-    'Work failed, and a version with a defect stays in service. Bound rates instead of totals, or add a gate that stops it.',
-    { group: 'api', version: 'v2', count: 2, runs: 3 },
-    ({ group, version, count, runs }) =>
-      `The defective ${version} is on all nodes of ${group} at the end of ${someRuns(count, runs)}. Nothing rolls it back, so failed requests, the budget spent and pages can depend on the length of the run`,
-  ),
-
-  // What the answer leaves out.
   'lost work': entry(
     'Work for which no client waits was lost. Add an expectation about it.',
     { losses: [{ of: 'cron.report', share: 0.25, items: 'scheduled runs', fate: 'failed' }] },
@@ -109,12 +82,6 @@ export const WARNINGS = {
         losses.map(({ of, share, items, fate }) => `${formatRatio(share)} of the ${items} of ${of} ${fate}`),
         3,
       )}`,
-  ),
-  'large heap': entry(
-    'The costs of garbage collection were measured with a much smaller heap.',
-    { group: 'api', heap_bytes: 8_589_934_592, measured_bytes: 268_435_456 },
-    ({ group, heap_bytes, measured_bytes }) =>
-      `The heap of ${group} is ${printMemory(heap_bytes)}, but only small heaps (${printMemory(measured_bytes)}) were measured. Its pauses and the CPU time of its collections are extrapolated; compare them with a GC log`,
   ),
   guesses: entry(
     'Settings under `unknown` still have their guessed values. Correct them, or remove their entries.',

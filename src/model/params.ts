@@ -188,6 +188,8 @@ export interface MeasureSpec {
   readonly whenLost?: { readonly items: string; readonly fate: string };
   /** Marks a share whose values are parts of a whole, such as a budget, and not outcomes. They may exceed 100 %. */
   readonly isAmount?: true;
+  /** Marks a total of the work that has failed until the end of the run. It cannot pass while a defective version stays in service. */
+  readonly countsFailures?: true;
   /** What an infinite duration means, as a clause such as `the release was not stopped`. */
   readonly never?: string;
   /** The event without which there is no value, such as `a failover`. A bound is inconclusive if no run has that event. */

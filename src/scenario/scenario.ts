@@ -8,6 +8,7 @@ import type { ZodType } from 'zod';
 import type { Explainer } from '../analysis/check/explainer.js';
 import type { Metrics } from '../analysis/metrics/metrics.js';
 import type { Recording } from '../analysis/observed.js';
+import type { PreparedStart } from '../analysis/record/prepared-start.js';
 import type { Chart } from '../analysis/results/chart.js';
 import type { DataTable } from '../analysis/results/data-table.js';
 import type { ReportData, Row } from '../analysis/results/result.js';
@@ -214,6 +215,8 @@ export interface Preparation {
   readonly later?: (group: string) => unknown;
   /** Plain data about the initial state, by node group. The family's `warnings` receive it as `prepared`. */
   readonly facts: ReadonlyMap<string, unknown>;
+  /** For the groups that should begin in their steady state, how far they do. A verdict allows for that. */
+  readonly starts?: readonly PreparedStart[];
 }
 
 export type { WarmUpBy, WarmUpFound } from './expression/warm-up.js';

@@ -8,7 +8,7 @@
 import type { InitialState, Pilot, Preparer, Scenario } from '../../../src/plugin.js';
 import { isOwnKeys, sumOf } from '../../../src/plugin-private.js';
 import type { Start } from '../start.js';
-import { factsOf, obstacleOf } from './warm-start/facts.js';
+import { obstacleOf, startOf } from './warm-start/facts.js';
 import { activeClients, type Flow, flowsOf, operationsFor } from './warm-start/load.js';
 import { pastOf } from './warm-start/past.js';
 import { cachesOf, plainVariant } from './warm-start/pilots.js';
@@ -35,8 +35,8 @@ export const warmStart: Preparer = (scenario, pilot) => {
     states = steadyStates(usages, flows);
   }
   const warm = usages.filter(({ group }) => possible.includes(group));
-  const facts = new Map(wanted.map((group) => [group.name, factsOf(scenario, group, warm, flows, states)]));
-  return { initial: initialOf(warm, states), facts };
+  const starts = wanted.map((group) => startOf(scenario, group, warm, flows, states));
+  return { initial: initialOf(warm, states), facts: new Map(), starts };
 };
 
 const initialOf =

@@ -69,8 +69,8 @@ export type Delivery = {
 export const measures = {
   'rolled-back': share('releases rolled back'),
   stalled: share('releases that stalled'),
-  'failed-requests': count('failed requests per release'),
-  'budget-spent': { ...share('error budget spent per release'), isAmount: true },
+  'failed-requests': { ...count('failed requests per release'), countsFailures: true },
+  'budget-spent': { ...share('error budget spent per release'), isAmount: true, countsFailures: true },
   'time-to-detect': { ...duration('time to detect'), never: 'the release was not stopped' },
   'time-to-roll-back': {
     ...duration('time to roll back'),

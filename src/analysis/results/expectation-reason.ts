@@ -39,7 +39,7 @@ export const expectationReason = z
     worded('check', 'The check of a single run, or of the merged runs.', {
       explanation,
       runs: count('The number of runs. Present with `runsNeeded`.').exactOptional(),
-      runsNeeded: effort.runsNeeded,
+      ...effort,
       isAwaited: mark('Present if there was nothing to check, but scheduled work was still to come.'),
       maximum: text(
         'For a percentile with too few values, the same bound on the maximum. It implies the bound on the percentile.',

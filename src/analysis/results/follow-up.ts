@@ -51,6 +51,10 @@ export const followUp = record('What was tried beyond the measured period of the
     names: list('The work.', text('An operation and its group.')),
     period_s: number('The period in the test.'),
   }).exactOptional(),
+  testedTimers: list(
+    'The timers that were beyond a precaution, and were tested with shorter times.',
+    text('The path of a timer.'),
+  ).exactOptional(),
   longerDay: record('Present if a backlog built up in a compressed day, so that longer days were tested.', {
     day_s: number('The longest of those days.'),
     isMissed: mark('Present if an expectation is missed in that day, or by extrapolation in a real one.'),

@@ -62,6 +62,22 @@ export const noReceiver = worded(
   },
 );
 
-export type Misfit = TypeOf<
-  typeof pending | typeof overcommitted | typeof resizing | typeof dormant | typeof moving | typeof noReceiver
->;
+/** A version with a defect runs at the end of a run. It is no reason by itself. */
+interface LastingDefect {
+  readonly kind: 'lasting defect';
+  readonly group: string;
+  readonly version: string;
+  /** False if it is only slow. */
+  readonly fails: boolean;
+}
+
+export type Misfit =
+  | LastingDefect
+  | TypeOf<
+      | typeof pending
+      | typeof overcommitted
+      | typeof resizing
+      | typeof dormant
+      | typeof moving
+      | typeof noReceiver
+    >;

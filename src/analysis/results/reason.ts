@@ -79,6 +79,33 @@ export const reason = z
         needs_s: number('The duration that each run would need.'),
       },
     ),
+    worded('remaining plan', 'The runs end before a release, a migration or a move between stores does.', {
+      plan: text('Which of these it is.'),
+      group: text('The node group that carries it out.'),
+    }),
+    worded(
+      'unreached timer',
+      'The runs end before a planned change, or before the expiry of a timer that breaks an expectation if it is shorter.',
+      {
+        name: text('The path of the timer, or `a planned change`.'),
+        at_s: number('When it would be reached.'),
+        needs_s: number('The duration that each run would need.'),
+      },
+    ),
+    worded(
+      'inexact start',
+      'The runs end before a cache has forgotten an inexact warm start, whose error could decide a bound.',
+      {
+        group: text('The node group.'),
+        explanation: text('Why the start is inexact.'),
+        needs_s: number('The duration that each run would need.'),
+      },
+    ),
+    worded(
+      'lucky placement',
+      'There are too few runs to meet an uneven placement of lasting connections, which could break a bound.',
+      { runs: count('The number of runs.'), runsNeeded: count('The number of runs that suffices.') },
+    ),
     worded(
       'rare episode',
       'An episode that is expected within 30 days could not be forced, or followed to its end.',

@@ -4,11 +4,9 @@ import type { Warning } from '../../analysis/warnings.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { modelWarnings } from '../run/model-warnings.js';
 import type { Evaluator } from '../verdict/evaluator.js';
-import { placementChoices } from '../verdict/hazards/choices.js';
 import { drainWarnings } from '../verdict/hazards/drains.js';
 import { lostWorkWarnings } from '../verdict/hazards/lost-work.js';
 import { messageLossWarnings } from '../verdict/hazards/message-loss.js';
-import { seedsFor } from '../verdict/stopping.js';
 
 export function warningsOf(scenario: Scenario, evaluator: Evaluator): Warning[] {
   const { runs } = evaluator;
@@ -22,15 +20,5 @@ export function warningsOf(scenario: Scenario, evaluator: Evaluator): Warning[] 
     ...(isComplete ? lostWorkWarnings(scenario, runs) : []),
     ...messageLossWarnings(scenario, runs),
     ...drainWarnings(scenario),
-    ...placementWarnings(scenario, evaluator),
   ];
-}
-
-function placementWarnings(scenario: Scenario, evaluator: Evaluator): readonly Warning[] {
-  const needed = seedsFor(placementChoices(scenario, evaluator.merged));
-  if (evaluator.runs.length >= needed) return [];
-  const results = evaluator.expectations();
-  return results.some(({ metric }) => metric) && results.every(({ verdict }) => verdict === 'pass')
-    ? [{ kind: 'lucky placement', runs: evaluator.runs.length, runsNeeded: needed }]
-    : [];
 }

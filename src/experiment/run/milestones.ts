@@ -8,23 +8,28 @@ import { changesOf, endOf } from './stated-changes.js';
 
 export interface Timer {
   readonly name: string;
-  readonly at: Instant;
+  /** Its length, and thereby the first instant at which it can expire. */
+  readonly at: number;
+  /** The name of a `setting` is its path. A `change` is that of a fault or of the load. */
+  readonly kind: 'setting' | 'arrival' | 'change';
 }
 
 /** The times that the file states for its nodes, the first arrival of each client group, and the changes after its end. */
 export function timersOf(scenario: Scenario): Timer[] {
   const { timing, clients, duration } = scenario;
-  const ofArrivals = clients.flatMap((group) => {
+  const ofArrivals = clients.flatMap((group): Timer | [] => {
     const { name, from, arrivals } = group;
     const regular = arrivals.kind === 'batches' ? arrivals.of : arrivals;
     return 'rate' in regular && endOf(group, scenario) === Infinity
-      ? { name: `clients.${name}.arrivals`, at: from + Math.round(SECOND / regular.rate) }
+      ? { name: `clients.${name}.arrivals`, at: from + Math.round(SECOND / regular.rate), kind: 'arrival' }
       : [];
   });
   return [
-    ...timing!.timers.map(({ path, length }) => ({ name: path, at: length })),
+    ...timing!.timers.map(({ path, length }): Timer => ({ name: path, at: length, kind: 'setting' })),
     ...ofArrivals,
-    ...changesOf(scenario).flatMap((at) => (at > duration ? { name: 'a planned change', at } : [])),
+    ...changesOf(scenario).flatMap((at): Timer | [] =>
+      at > duration ? { name: 'a planned change', at, kind: 'change' } : [],
+    ),
   ].sort((a, b) => a.at - b.at);
 }
 

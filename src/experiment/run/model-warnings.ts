@@ -1,7 +1,6 @@
 /** The warnings about models and their settings. */
 
 import type { Warning } from '../../analysis/warnings.js';
-import { gcWarnings } from '../../scenario/pods/gc-notes.js';
 import type { RunFindings, Scenario } from '../../scenario/scenario.js';
 import { unfinishedPlans } from './model-plans.js';
 
@@ -10,5 +9,4 @@ export const modelWarnings = (scenario: Scenario, found: RunFindings): Warning[]
   ...unfinishedPlans(scenario, found.runs).map(
     ({ name, group }): Warning => ({ kind: 'unfinished plan', plan: name, group }),
   ),
-  ...gcWarnings(scenario),
 ];

@@ -377,6 +377,7 @@ export class Run {
       ...(deferred.length > 0 && { deferred }),
       ...(misfits.length > 0 && { misfits }),
       ...(preparation?.initial && { prepared: preparation.facts }),
+      ...(preparation?.starts?.length && { starts: preparation.starts }),
       ...parts.subjects.read(windowed, scenario, { stations, meters }),
     };
     return parts.billing?.billed(record) ?? record;

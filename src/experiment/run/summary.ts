@@ -45,6 +45,7 @@ export interface RunSummary
     | 'measures'
     | 'violations'
     | 'prepared'
+    | 'starts'
     | 'deployments'
     | 'deferred'
     | 'misfits'
@@ -148,6 +149,7 @@ export function summarise(
     ...(record.uncontrolled && { uncontrolled: record.uncontrolled }),
     ...(record.sqlErrors && { sqlErrors: record.sqlErrors }),
     ...(record.prepared && { prepared: record.prepared }),
+    ...(record.starts && { starts: record.starts }),
     ...(record.deployments && { deployments: record.deployments }),
     ...(record.deferred && { deferred: record.deferred }),
     ...(record.misfits && { misfits: record.misfits }),

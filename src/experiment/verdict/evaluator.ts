@@ -39,7 +39,7 @@ import { expectationResultOf } from './bounds/result.js';
 import { overWholePeriods } from './bounds/schedules.js';
 import { ceilingOf, seedsWithin, shareOfFloor, workOf } from './budget.js';
 import { FLOOR, RUN_OVERHEAD, SEEDS } from './constants.js';
-import { choicesIn, doubtAbout, growsWith } from './hazards/index.js';
+import { choicesIn, doubtAbout, growsWith, unlessDueToStart } from './hazards/index.js';
 import { isOpenByEpisode } from './open-by-episode.js';
 import { goodputOf, totalOf } from './statistics/goodput.js';
 import { createShares, isSteady } from './statistics/shares.js';
@@ -140,7 +140,8 @@ export function createEvaluator(scenario: PlannedScenario, options: EvaluatorOpt
     },
     expectations: () =>
       expect.map((expectation, i) => {
-        const result = resultOf(expectation, bySeedOf(runs, 'evaluations', i));
+        const own = resultOf(expectation, bySeedOf(runs, 'evaluations', i));
+        const result = isStatistical(expectation) ? unlessDueToStart(own, scenario, runs) : own;
         const dilution = result.verdict !== 'fail' && evidence.dilutionOf(expectation);
         return dilution ? { ...result, dilution } : result;
       }),

@@ -27,6 +27,7 @@ import { type Findings, firmReasonsOf, withFacts } from './probes/findings.js';
 import { laterPeriods } from './probes/later-periods.js';
 import { leaderPlaces } from './probes/leader-places.js';
 import { movedFaults } from './probes/moved-faults.js';
+import { luckyPlacements } from './probes/placements.js';
 import { realDay } from './probes/real-day.js';
 import { guardReasons, isAwaited, isFailure, type Outcome, verdictOfReason } from './reasons.js';
 import { repeated, sample } from './sample.js';
@@ -75,6 +76,7 @@ const PROBES = [
   realDay,
   rareEpisodes,
   spontaneousCollapse,
+  luckyPlacements,
 ];
 
 /** Decides a scenario from the first runs of its measured period. */

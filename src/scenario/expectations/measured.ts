@@ -53,6 +53,7 @@ export interface Measured extends Compared {
   readonly keyClass?: string;
   /** See `MeasureSpec`. */
   readonly isAmount?: true;
+  readonly countsFailures?: true;
   readonly never?: string;
   readonly onlyAfter?: string;
   readonly chart?: string;

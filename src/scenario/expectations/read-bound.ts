@@ -260,7 +260,7 @@ function ofModel(read: Bound | Measured, group: Group): Measured | Misuse | unde
   }
   const { text, comparison, bound, metric } = read;
   const unit = measure.kind === 'share' ? 'ratio' : measure.kind;
-  const { isAmount, never, onlyAfter, chart } = measure;
+  const { isAmount, countsFailures, never, onlyAfter, chart } = measure;
   const example = `mean(${group.name}.${wanted})`;
   if (!isOfMeasure(metric))
     return { keyword: wanted, expected: 'the mean, the max or a percentile of a measure', hint: example };
@@ -288,6 +288,7 @@ function ofModel(read: Bound | Measured, group: Group): Measured | Misuse | unde
     comparison,
     bound,
     ...(isAmount && { isAmount }),
+    ...(countsFailures && { countsFailures }),
     ...(never && { never }),
     ...(onlyAfter && { onlyAfter }),
     ...(chart && { chart }),

@@ -96,6 +96,7 @@ export class Control implements ControlPlane, DeploymentPort {
       ...each.misfits(),
       ...each.unfinishedMove(duration),
       ...each.versions.dormant(),
+      ...each.versions.lasting(),
     ]);
   }
 

@@ -114,6 +114,19 @@ export class Versions {
     else delayed('symptoms', after, () => adjust(0, received()));
   }
 
+  /** The first defective version that a node still runs. */
+  lasting(): readonly Misfit[] {
+    for (const id of this.running.keys()) {
+      const own = this.of(this.port.world.nodes[id]!);
+      if (own === undefined) continue;
+      const { name: version, defects } = own;
+      const fails = defects.errors > 0 || (defects.crashAfter ?? defects.leak) !== undefined;
+      if (fails || defects.slowdown > 1)
+        return [{ kind: 'lasting defect', group: this.group.name, version, fails }];
+    }
+    return [];
+  }
+
   /** A defect that running nodes still await, and that has begun nowhere. Half of a longer run should follow its start. */
   dormant(): readonly Misfit[] {
     const awaited = [...this.running].flatMap(([node, { due }]) =>

@@ -24,6 +24,28 @@ expect: [ availability(users) > 90% ]`;
     expect(result.followUp!.continuedTo_s).toBeGreaterThan(350);
   });
 
+  test('cannot pass if the budget ends before it does', async () => {
+    const { verdict, reasons } = await decided(RELEASE, {
+      duration: '60s',
+      'nodes.api.lifecycle.start': '2d',
+      effort: '0.01',
+    });
+    expect([verdict, reasons]).toEqual([
+      'inconclusive',
+      [{ kind: 'remaining plan', plan: 'release', group: 'deploy' }],
+    ]);
+  });
+
+  test.for([
+    ['fail', { 'nodes.api.versions.v2.errors': '2%' }],
+    ['pass', { 'nodes.api.versions.v2.errors': '2%', continue: 'false' }],
+    ['pass', { 'nodes.api.versions.v1.errors': '2%' }],
+  ])('gives a bound on its failed requests the verdict %s with %j', async ([verdict, settings]) => {
+    // A version that stays fails six requests a minute.
+    const total = { duration: '400s', 'expect.0': 'max(deploy.failed-requests) < 100', ...settings };
+    expect((await decided(RELEASE, total)).verdict).toBe(verdict);
+  });
+
   test('fails once most nodes have a defect', async () => {
     const defective = { duration: '60s', 'nodes.api.versions.v2.errors': '20%' };
     expect((await decided(RELEASE, defective)).verdict).toBe('fail');

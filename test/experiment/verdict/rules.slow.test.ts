@@ -191,14 +191,6 @@ describe('before a pass', () => {
     expect(decided(parsed(caseOf('hanging-calls'), { continue: 'false' })).verdict).toBe('pass');
   });
 
-  test('a timer out of reach is named', () => {
-    const { verdict, followUp } = decided(
-      parsed(caseOf('expiry-after-the-end'), { 'nodes.api.params.ttl': '48h' }),
-    );
-    expect(verdict).toBe('pass');
-    expect(followUp.notReached).toEqual([{ kind: 'timer', name: 'nodes.api.params.ttl', at_s: 172_800 }]);
-  });
-
   test('a crash moves into an open transaction, unless it is pinned', () => {
     const text = readFileSync(
       new URL('../../../scenarios/streaming/side-effect.yaml', import.meta.url),

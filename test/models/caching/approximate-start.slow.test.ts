@@ -1,5 +1,5 @@
-/** Tests caches whose warm start is impossible or only approximate: the warning, and the verdict if the hit ratio falls. */
-import { expect, test } from 'vitest';
+/** Tests caches whose warm start is impossible or only approximate: the stated assumption, and the verdict. */
+import { describe, expect, test } from 'vitest';
 import { through } from '../../../bench/warm-start/cases.js';
 import { hitRatio } from '../../../bench/warm-start/measure.js';
 import { rootBetween } from '../../../src/analysis/stats/theory/root.js';
@@ -22,11 +22,49 @@ const readers = (keys: string) =>
   `  users: { target: redis, arrivals: poisson(500/s), operations: { read: 100% }, keys: '${keys}' }`;
 
 test.for<[string, string, object[]]>([
-  ['ttl: 1h', 'scan(1500)', [{ kind: 'inexact warm start', isWarm: false }]],
+  ['ttl: 1h', 'scan(1500)', [{ setting: 'nodes.redis.params.start', value: 'cold' }]],
   ['ttl: 0s', 'scan(1500)', []],
   ['ttl: 1h', 'uniform(1500)', []],
-])('with %s and the keys %s, the warnings are %j', ([params, keys, warnings]) => {
-  expect(resultOf(fileOf(params, readers(keys), 'duration: 2s')).warnings ?? []).toMatchObject(warnings);
+])('with %s and the keys %s, the approximations are %j', ([params, keys, approximations]) => {
+  const { assumed = [] } = resultOf(fileOf(params, readers(keys), 'duration: 2s'));
+  expect(assumed.filter(({ effect }) => effect === 'approximated')).toMatchObject(approximations);
+});
+
+describe('a bound that is missed while a cache fills that could not start warm', () => {
+  // The scan repeats after 20 s, and then always hits.
+  const verdictWith = (params: string, rest = '') =>
+    decided(parsed(fileOf(params, readers('scan(10k)'), `${rest}\nexpect: [ hit-ratio(redis) > 90% ]`)), 3);
+
+  test('gets a warm-up in which it fills', () => expect(verdictWith('capacity: 100k').verdict).toBe('pass'));
+
+  test('fails if it is still missed after that', () =>
+    expect(verdictWith('capacity: 5k').verdict).toBe('fail'));
+
+  test('stays open within a stated duration, unless the file asks for a cold start', () => {
+    const { verdict, expectations } = verdictWith('capacity: 100k', 'duration: 10s');
+    expect([verdict, expectations[0]!.reason]).toMatchObject([
+      'inconclusive',
+      { explanation: expect.stringContaining('--set warmUp=60s') },
+    ]);
+    expect(verdictWith('capacity: 100k, start: cold', 'duration: 10s').verdict).toBe('fail');
+  });
+});
+
+// A key has 25 reads for each write of the job. No run is long enough to show the miss that follows it.
+test.for([
+  ['uniform(100M)', 'capacity: unlimited', 'inconclusive', ['inexact start']],
+  ['uniform(100M)', 'capacity: 50M', 'pass', []],
+])('an ignored load on %s with %s gives the verdict %s', ([keys, params, verdict, kinds]) => {
+  const job =
+    '  job: { target: redis, arrivals: poisson(20/s), operations: { write: 100% }, keys: scan(100M) }';
+  const bound = verdict === 'pass' ? '30%' : '98%';
+  const text = fileOf(
+    params,
+    `${readers(keys)}\n${job}`,
+    `duration: 10s\nexpect: [ hit-ratio(redis) > ${bound} ]`,
+  );
+  const decision = decided(parsed(text), 3);
+  expect([decision.verdict, decision.reasons.map(({ kind }) => kind)]).toEqual([verdict, kinds]);
 });
 
 // The warm start ignores the job. In the end, a key has five reads for each write, of which the first misses.

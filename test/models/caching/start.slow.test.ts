@@ -75,7 +75,9 @@ const CHECKS = { expect: ['read-your-writes(users)', 'staleness(users) <= 0 vers
 
 test.each(Object.keys(PLACES) as Place[])('warm entries do not make a correct cache fail: %s', (place) => {
   const { verdicts, record } = evaluated(file(place, { start: 'warm', ...FOREVER }, {}, CHECKS));
-  expect(record.prepared?.get('cache')).toMatchObject({ isWarm: true });
+  expect(record.starts!.map(({ group, inexact }) => [group, inexact?.isCold === true])).toEqual([
+    ['cache', false],
+  ]);
   expect(verdicts).toEqual(['pass', 'pass']);
   const { operations } = record.clients[0]!;
   const written = new Set(

@@ -124,25 +124,10 @@ describe('a release that is still in progress', () => {
 });
 
 describe('the damage', () => {
-  test('of a defective version that goes through gets a warning', async () => {
-    const { result, warnings } = await reportOf(
-      canaryOf({ errors: '1%' }, '25%'),
-      'mean(deploy.rolled-back) > 80%',
-      { runs: 10 },
-    );
-    const count = Math.round(10 * (1 - meanIn(result, 'rolled-back')));
-    expect(warnings).toEqual([{ kind: 'lasting defect', group: 'api', version: 'v2', count, runs: 10 }]);
-  });
-
-  test('of a version that is stopped gets no warning', async () => {
-    expect((await reportOf(canaryOf({ errors: '50%' }), AVAILABLE)).warnings).toEqual([]);
-  });
-
-  test('of the previous version gets no warning', async () => {
+  test('of the previous version counts during the release', async () => {
     const api = apiOf(4, { v1: { errors: '10%' }, v2: {} }, { start: '10s' });
-    const { result, warnings } = await reportOf({ api, deploy: rolloutOf({}) }, AVAILABLE);
+    const { result } = await reportOf({ api, deploy: rolloutOf({}) }, AVAILABLE);
     expect(meanIn(result, 'failed-requests')).toBeGreaterThan(0);
-    expect(warnings).toEqual([]);
   });
 
   test('has a reason, even if few requests fail', async () => {

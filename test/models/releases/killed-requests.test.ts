@@ -5,7 +5,7 @@ import { runOne } from '../../../src/experiment/run-one.js';
 import { createPointRuns } from '../../../src/experiment/search/sweep/point.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import { parsed } from '../../support/evaluated.js';
-import { warningKinds } from '../../support/findings.js';
+import { meanIn, warningKinds } from '../../support/findings.js';
 import { models, type Settings } from '../../support/small-scenario.js';
 
 /** Each of 100 sockets is one long request. The rollout kills every pod that holds one. */
@@ -78,7 +78,7 @@ test('no bound on such a group passes', () => {
   expect(expectations!.filter(({ verdict }) => verdict === 'pass')).toEqual([]);
 });
 
-test('a release whose version fails only records gets a warning too', () => {
+test('a release whose version fails only records counts them too', () => {
   const read = parsed(`
 duration: 40s
 nodes:
@@ -89,5 +89,5 @@ nodes:
 clients:
   users: { target: api, arrivals: constant(2/s) }`);
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  expect(warningKinds(resultOf(read.scenario))).toContain('lasting defect');
+  expect(meanIn(resultOf(read.scenario), 'failed-requests')).toBeGreaterThan(30);
 });

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { estimate } from '../../../src/experiment/predict/estimate/estimate.js';
 import { simulateAndFollow } from '../../../src/experiment/run/span-tracing.js';
 import { assumptionsOf } from '../../../src/scenario/assumptions.js';
-import { gcWarnings } from '../../../src/scenario/pods/gc-notes.js';
+import { extrapolatedHeaps } from '../../../src/scenario/pods/gc-notes.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { evaluated, parsed } from '../../support/evaluated.js';
 import { MS } from '../../support/scenario.js';
@@ -191,11 +191,11 @@ describe('the settings', () => {
     expect(again.ok && again.scenario.nodes[0]!.runtime).toEqual(scenario.nodes[0]!.runtime);
   });
 
-  test('get a warning for a heap far above the measured one, and always an assumption', () => {
+  test('count as approximated with a heap far above the measured one, and always name what they leave out', () => {
     const scenarioWith = (heap: string) =>
       evaluated(SERVICE, { duration: '1s', [`${GC}.heap`]: heap }).scenario;
-    expect(gcWarnings(scenarioWith('8Gi'))).toHaveLength(1);
-    expect(gcWarnings(scenarioWith('512Mi'))).toEqual([]);
+    expect(extrapolatedHeaps(scenarioWith('8Gi'))).toHaveLength(1);
+    expect(extrapolatedHeaps(scenarioWith('512Mi'))).toEqual([]);
     expect(assumptionsOf({ scenario: scenarioWith('512Mi'), models }).at(-1)).toMatchObject({
       topic: 'jvm-serial@17',
       isOmission: true,

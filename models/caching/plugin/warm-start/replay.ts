@@ -25,7 +25,7 @@ const LIKE_RANDOM = [
 const TURNOVERS = 20;
 /** W-TinyLFU replaces the entries of its main segment much more slowly. */
 const TURNOVERS_TINYLFU = 50;
-const TURNOVERS_MIN = 3;
+export const TURNOVERS_MIN = 3;
 /** The maximum number of uses that the nodes of a group replay in one run. */
 const USES_MAX = 3_000_000;
 

@@ -81,6 +81,7 @@ function prepare(
     ...(all.some(({ initial }) => initial) && { initial: soFar }),
     later: (group) => all.map(({ later }) => later?.(group)).find(isDefined),
     facts: new Map(all.flatMap(({ facts }) => [...facts])),
+    starts: all.flatMap(({ starts = [] }) => starts),
   };
 }
 

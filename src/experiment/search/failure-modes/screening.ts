@@ -22,7 +22,7 @@ import { loadOf } from '../../run/load.js';
 import type { Runner } from '../../run/runs.js';
 import { ceilingOf } from '../../verdict/budget.js';
 import { CLEAR_FACTOR, INPUTS, LENGTH as RUN_LENGTH, SEEDS } from '../../verdict/constants.js';
-import { costOf, isComplete, missesOf, type Trial } from '../../verdict/trials.js';
+import { costOf, driftsOf, isComplete, missesOf, type Trial } from '../../verdict/trials.js';
 import { runVariant } from '../../verdict/variants.js';
 import { faultOf } from '../losses.js';
 import { checksFor, type Mode, withOpenDuration } from './list.js';
@@ -158,11 +158,16 @@ const isUneventful = ({ row, trial }: Found): boolean =>
   !row.lostWrites?.value &&
   !row.reasons.some(isOfSafety);
 
-/** Whether the SLO holds with room to spare, or is missed by far. */
+/** The run ends too soon after the fault to tell a backlog that keeps growing from one that will drain. */
+const mayBackUp = ({ trial }: Found): boolean =>
+  driftsOf(trial).some(({ kind }) => kind === 'queue') || trial.evaluator.steadiness.stocks.isSaturated();
+
+/** Whether the SLO holds with room to spare and leaves no backlog, or is missed by far. */
 function isClear(found: Found): boolean {
   const { verdict, expectations, isIdle } = found.row;
   if (isIdle) return true;
   if (verdict !== 'pass') return missesByFar(found);
+  if (mayBackUp(found)) return false;
   return expectations.every(
     ({ metric, dilution }) => !dilution && (!metric || usedShare(metric) <= INPUTS.clearPass),
   );

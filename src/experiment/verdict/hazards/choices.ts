@@ -1,6 +1,7 @@
 /** Finds the random choices that decide a whole run. A few runs can then agree closely, and all miss the case that matters. */
 
 import type { Metrics } from '../../../analysis/metrics/metrics.js';
+import { sumOf } from '../../../kernel/collect.js';
 import { groupsOf, type Selector } from '../../../language/selectors/selector.js';
 import { scalable } from '../../../model/control-plane.js';
 import { electsLeader, forwards } from '../../../model/extensions.js';
@@ -16,7 +17,7 @@ import { relevantResources } from '../../run/key-classes.js';
 
 /** The largest number of outcomes of one such choice, or 0 if there is none. */
 export const choicesIn = (scenario: Scenario, metrics: Metrics): number =>
-  Math.max(roleChoices(scenario), placementChoices(scenario, metrics));
+  Math.max(roleChoices(scenario), ...placementsIn(scenario, metrics).map(({ choices }) => choices));
 
 /** Chance decides whether a fault hits the leader, and in which region the leader is elected. */
 function roleChoices(scenario: Scenario): number {
@@ -53,8 +54,17 @@ function isBlind(selector: Selector, isElected: boolean): boolean {
   }
 }
 
-/** The largest number of nodes among which chance chooses, or 0 if it places no lasting connection. */
-export function placementChoices(scenario: Scenario, metrics: Metrics): number {
+/** Lasting connections that chance places. */
+export interface Placement {
+  /** The group that they go to or through. */
+  readonly group: string;
+  /** The number of nodes among which chance chooses. */
+  readonly choices: number;
+  /** The least number of connections. It is absent if one unlucky caller gets none at all. */
+  readonly connections?: number;
+}
+
+export function placementsIn(scenario: Scenario, metrics: Metrics): Placement[] {
   const { nodes, clients } = scenario;
   const groupOf = (name: string) => nodes.find((each) => each.name === name)!;
   const sizeBehind = (group: NodeGroup) =>
@@ -62,24 +72,31 @@ export function placementChoices(scenario: Scenario, metrics: Metrics): number {
   // This resource exists only if the callers may open more connections than the server accepts.
   const canRunOut = (target: string) =>
     relevantResources(scenario, metrics).some(({ group, name }) => group === target && name === SLOTS);
-  const choicesOf = ({ balance, connection }: Partial<Policy>, callers: number, target: string): number => {
-    if (connection === undefined || !isPooled(connection) || connection.idle === 0) return 0;
-    const callee = groupOf(target);
+  const placedBy = (
+    { balance, connection }: Partial<Policy>,
+    callers: number,
+    group: string,
+  ): Placement[] => {
+    if (connection === undefined || !isPooled(connection) || connection.idle === 0) return [];
+    const callee = groupOf(group);
     const isName = nameService.of(modelOf(scenario, callee)) !== undefined;
     const servers = isName ? sizeBehind(callee) : callee.count;
-    // The pools that fill first keep the slots.
-    return Math.max(
-      balance?.kind === 'sticky' ? servers : 0,
-      connection.min > 0 && canRunOut(target) ? callers : 0,
-    );
+    return [
+      ...(balance?.kind === 'sticky' ? [{ group, choices: servers, connections: callers }] : []),
+      // The pools that fill first keep the slots.
+      ...(connection.min > 0 && canRunOut(group) ? [{ group, choices: callers }] : []),
+    ];
   };
-  const choices = Math.max(
-    0,
-    ...clients.map((group) => choicesOf(group, group.count, group.target)),
+  const callersOf = (name: string) =>
+    sumOf(clients, ({ target, count, sessions }) => (target === name ? (sessions?.count ?? count) : 0)) +
+    sumOf(nodes, (group) => (groupsCalledBy(group).includes(name) ? group.count : 0));
+  return [
+    ...clients.flatMap((group) => placedBy(group, group.sessions?.count ?? group.count, group.target)),
     ...nodes.flatMap((group) => [
-      ...Object.entries(group.calls).map(([target, policy]) => choicesOf(policy, group.count, target)),
-      forwards.of(modelOf(scenario, group))?.connections?.(group.params).binds ? sizeBehind(group) : 0,
+      ...Object.entries(group.calls).flatMap(([target, policy]) => placedBy(policy, group.count, target)),
+      ...(forwards.of(modelOf(scenario, group))?.connections?.(group.params).binds
+        ? [{ group: group.name, choices: sizeBehind(group), connections: callersOf(group.name) }]
+        : []),
     ]),
-  );
-  return choices > 1 ? choices : 0;
+  ].filter(({ choices }) => choices > 1);
 }

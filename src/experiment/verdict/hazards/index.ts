@@ -10,12 +10,14 @@ import type { Expectation } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { CORES, CPU_LIMIT } from '../../../sim/pods/resources.js';
 import type { RunSummary } from '../../run/summary.js';
+import { lastingDefectFor } from './lasting-defects.js';
 import { leakReasons } from './pods/memory.js';
 import { killFor } from './pods/plausible-kills.js';
 import { type ModelFacts, unaddressedIn, unsettledReasons } from './unfinished-work.js';
 import { unpushedFor } from './unpushed-messages.js';
 
-export { choicesIn } from './choices.js';
+export { choicesIn, placementsIn } from './choices.js';
+export { inexactStartsIn, unlessDueToStart } from './inexact-starts.js';
 export { type Leader, leadersOf } from './leaders.js';
 export {
   behindQueues,
@@ -53,10 +55,12 @@ export const untestedIn = (
 export const doubtAbout = (
   bound: Expectation,
   { value, observed }: { readonly value: number | undefined; readonly observed: string },
-  runs: readonly Pick<RunSummary, 'measures' | 'unpushed' | 'pods'>[],
+  runs: readonly Pick<RunSummary, 'measures' | 'unpushed' | 'pods' | 'misfits' | 'hasTimeouts'>[],
   scenario: Scenario,
 ): ExpectationReason | undefined =>
-  unpushedFor(bound, observed, runs) ?? (value === undefined ? undefined : killFor(bound, runs, scenario));
+  unpushedFor(bound, observed, runs) ??
+  lastingDefectFor(bound, { value, observed }, runs, scenario) ??
+  (value === undefined ? undefined : killFor(bound, runs, scenario));
 
 /** The meter that may allow a resource less work than its servers could do. */
 export const quotaOf = (resource: string): string | undefined => (resource === CORES ? CPU_LIMIT : undefined);

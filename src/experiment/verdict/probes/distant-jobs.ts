@@ -16,9 +16,10 @@ import { isStatistical } from '../../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { continuing } from '../../run/earlier-runs.js';
-import { schedulesAfter, slowestWorkOf } from '../../run/milestones.js';
+import { schedulesAfter, slowestWorkOf, timersOf, workTimesOf } from '../../run/milestones.js';
 import { withShortened, withTimes } from '../../run/other-times.js';
 import { pathOf } from '../../run/schedules.js';
+import { withShorterTimers } from '../../run/shorter-timers.js';
 import { seedsOf } from '../../run/simulate.js';
 import { endOf } from '../../run/stated-changes.js';
 import { GROWTH, LEAD, SEEDS } from '../constants.js';
@@ -79,11 +80,13 @@ function* testDistantJobs(found: Findings, inquiry: Inquiry): Procedure<Findings
   const first = Math.min(shortest, roundUp(scenario.duration));
   const most = Math.min(shortest, Math.max(reach / 2, meetsFault(first, scenario) ? GROWTH * first : 0));
   let isHarmful = false;
+  let longest: Trial | undefined;
   for (const period of periodsUpTo(most, first).filter((each) => !meetsFault(each, scenario))) {
     const later = laterPeriod(withShortened(scenario, { paths, period }), 2 * period - lead);
     const variant = withTimes(later, { warmUp: Math.min(later.warmUp, period - lead) });
     const trial = yield* trialOf(variant, models, [seed]);
     if (!isComplete(trial)) break;
+    longest = trial;
     const test = tested(found, paths, { names, period_s: period / SECOND });
     const hasEnded = (trial.evaluator.runs[0]!.schedules ?? []).every(
       (each) => each.period !== period || (each.ended > 0 && each.longest < period - lead),
@@ -109,9 +112,29 @@ function* testDistantJobs(found: Findings, inquiry: Inquiry): Procedure<Findings
       return { ...test, results: [...sample.evaluator.expectations(), ...results] };
     }
   }
-  if (!isHarmful) return found;
+  if (!isHarmful && !(longest && (yield* harmsLater(longest, paths, inquiry)))) return found;
   const reason = unreachedReason(episodeOf(jobs), scenario);
   return { ...found, end: { shown: measured, reasons: [reason, ...firmReasonsOf(found, inquiry)] } };
+}
+
+/** Whether work that has outlasted a harmless test misses an expectation once its long steps and waits are short enough to end. */
+function* harmsLater(
+  { scenario, evaluator }: Trial,
+  paths: readonly string[],
+  inquiry: Inquiry,
+): Procedure<boolean> {
+  const most = Math.floor(scenario.plan!.shortened!.period / GROWTH);
+  const long = timersOf(scenario).filter(
+    ({ kind, name, at }) =>
+      kind === 'setting' && at > most && !paths.includes(name) && workTimesOf(scenario).includes(at),
+  );
+  if (long.length === 0) return false;
+  const variant = checking(
+    withShorterTimers(scenario, long, most),
+    scenario.expect.filter((each) => !isOfWholeRun(each)),
+  );
+  const trial = yield* trialOf(variant, inquiry.models, [evaluator.runs[0]!.seed]);
+  return (yield* confirmedMiss(trial, inquiry)) !== undefined;
 }
 
 const suspectedBounds = (trial: Trial): Expectation[] =>

@@ -23,7 +23,7 @@ import { DURATION_MAX } from '../../../scenario/timing.js';
 import { billedJobsOf } from '../../run/billed-jobs.js';
 import { mayResize } from '../../run/constant-load.js';
 import { continuing } from '../../run/earlier-runs.js';
-import { dueAt, schedulesAfter, slowestWorkOf, timersOf } from '../../run/milestones.js';
+import { dueAt, schedulesAfter, slowestWorkOf, type Timer, timersOf } from '../../run/milestones.js';
 import { unfinishedPlans } from '../../run/model-plans.js';
 import { notContinued, withoutRecurring, withTimes } from '../../run/other-times.js';
 import { justAfter, remainingLoadOf } from '../../run/remaining-load.js';
@@ -56,7 +56,9 @@ import {
   trialOf,
 } from '../trials.js';
 import { comingLoadIn } from './deferred-work.js';
+import { type TimerFindings, testTimers, UNTESTED, unreachedTimer } from './distant-timers.js';
 import { type Findings, firmReasonsOf, missedIn, type Probe, withFacts } from './findings.js';
+import { startsToForget } from './inexact-starts.js';
 import { endsTooEarly, overdueIn, untilDrained } from './waiting-work.js';
 import { wanderingIn } from './wandering-queues.js';
 
@@ -100,6 +102,7 @@ function* continueRun(found: Findings, inquiry: Inquiry): Procedure<Findings> {
   // Some processes never end, such as an oscillating controller. Their stocks then decide.
   const followed = new Set<Reason['kind']>();
   let last = measured;
+  let timers: TimerFindings | undefined;
   for (let isStopped = false; ;) {
     const { duration } = last.scenario;
     const pending = pendingIn(last).filter(({ kind }) => !followed.has(kind));
@@ -110,11 +113,20 @@ function* continueRun(found: Findings, inquiry: Inquiry): Procedure<Findings> {
     );
     const ended = isStopped ? undefined : yield* followWaitingWork(found, last, reach, inquiry);
     if (ended) return ended;
-    const needs = needsAfter(measured, last, pending, reach);
+    const needs = needsAfter(measured, last, pending, reach, timers);
     const reachable = needs.filter(
       ({ end, isPrecaution }) => end <= (isPrecaution ? precautionReach(last) : reach),
     );
-    if (reachable.length === 0 || isStopped) return yield* concluded(found, last, pending, needs, inquiry);
+    if (reachable.length === 0 && !isStopped && !isScouting && timers === undefined) {
+      const isOpen = unsettledIn(last, pending).length > 0 || needs.some(({ reason }) => reason);
+      const distant = isOpen ? [] : timersAfter(duration, measured);
+      timers = yield* testTimers(distant, measured, (end) => laterPeriod(scenario, end), inquiry);
+      continue;
+    }
+    if (reachable.length === 0 || isStopped) {
+      const own = withFacts(found, timers?.tested.length ? { testedTimers: timers.tested } : {});
+      return yield* concluded(own, last, pending, needs, inquiry);
+    }
     const end = Math.min(...reachable.map((each) => each.end));
     const next = yield* trialOf(continuing(last, laterPeriod(scenario, end)), models, seeds);
     isStopped = !isComplete(next);
@@ -163,7 +175,13 @@ function* followWaitingWork(
     : { ...withFacts(found, { continuedTo_s }), end: { shown: drained, reasons } };
 }
 
-function needsAfter(measured: Trial, last: Trial, pending: readonly Reason[], reach: Instant): Need[] {
+function needsAfter(
+  measured: Trial,
+  last: Trial,
+  pending: readonly Reason[],
+  reach: Instant,
+  timers = UNTESTED,
+): Need[] {
   const { scenario } = measured;
   const length = laterLength(scenario);
   const { duration } = last.scenario;
@@ -208,27 +226,30 @@ function needsAfter(measured: Trial, last: Trial, pending: readonly Reason[], re
   const isShort = length < long && duration < FLOOR.seeds * long && scenario.expect.some(isStatistical);
   const precautions: Need[] = [
     ...(isShort ? [{ end: longer }] : []),
-    // Any stage of a plan may do harm, so no period is skipped.
-    ...unfinishedPlans(scenario, last.evaluator.runs).map(
-      ({ name, group }): Need => ({
-        end: next,
-        subject: { kind: 'plan', name: `${name} of ${group}` },
-      }),
-    ),
-    ...timersOf(scenario)
-      .filter(({ at }) => at > duration - length / 2 && !isOfEpisode(at, measured))
-      .map(
-        ({ name, at }): Need => ({
-          end: around(at),
-          subject: at < duration ? undefined : { kind: 'timer', name, at_s: at / SECOND },
-        }),
-      ),
+    // What builds up until a timer expires shows as a drift.
+    ...(timers.acts && longer <= GROWTH * GROWTH * scenario.duration ? [{ end: longer }] : []),
   ];
   return [
     ...unsettled,
     ...coming,
     // Work that the file describes is more than a timer, whose expiry may do nothing.
     ...schedulesAfter(duration, scenario).map(({ period }) => ({ end: around(period) })),
+    // Any stage of a plan may do harm, so no period is skipped.
+    ...unfinishedPlans(scenario, last.evaluator.runs).map(
+      ({ name, group }): Need => ({ end: next, reason: { kind: 'remaining plan', plan: name, group } }),
+    ),
+    ...startsToForget(measured)
+      .filter(({ at }) => at > last.scenario.warmUp)
+      .map(
+        ({ at, reason }): Need => ({
+          end: aligned(Math.max(next, at + length)),
+          ...(reason ? { reason } : { isPrecaution: true }),
+        }),
+      ),
+    ...timersAfter(duration - length / 2, measured).map((each) => ({
+      end: around(each.at),
+      ...weightOf(each, duration, timers),
+    })),
     ...precautions.map((each): Need => ({ ...each, isPrecaution: true })),
   ];
 }
@@ -268,9 +289,32 @@ const untilReturned = (trial: Trial, length: Duration): Need[] =>
     return [{ end: first, reason }, { end }];
   });
 
-/** Whether the expiry of a timer is an episode, which a later probe forces. */
-const isOfEpisode = (length: Duration | Instant, { evaluator }: Trial): boolean =>
-  evaluator.runs[0]!.implied?.some(({ timer }) => timer === length) === true;
+/** A pass needs a run that reaches a planned change, or a timer that may do harm. Any other timer is a precaution. */
+function weightOf(timer: Timer, reached: Instant, { awaited, tested }: TimerFindings): Omit<Need, 'end'> {
+  const { name, at, kind } = timer;
+  if (at < reached) return { isPrecaution: true };
+  if (kind === 'change' || awaited.some((each) => each.name === name && each.at === at))
+    return { reason: unreachedTimer(timer) };
+  return {
+    isPrecaution: true,
+    subject: tested.includes(name) ? undefined : { kind: 'timer', name, at_s: at / SECOND },
+  };
+}
+
+/** The timers after `end`, without those that a later probe forces as episodes, and those that the start includes. */
+function timersAfter(end: Instant, { scenario, evaluator }: Trial): Timer[] {
+  const { implied = [], starts = [] } = evaluator.runs[0]!;
+  // A prepared state has no stale data, so it shows only the statistics of a long run.
+  const isOfStart = ({ name, at }: Timer) =>
+    scenario.expect.every(isStatistical) &&
+    starts.some(({ group, timers }) => name.startsWith(`nodes.${group}.`) && timers.includes(at));
+  return timersOf(scenario).filter(
+    (each) =>
+      each.at > end &&
+      !implied.some(({ timer }) => each.kind === 'setting' && timer === each.at) &&
+      !isOfStart(each),
+  );
+}
 
 /** Whether a queue keeps growing, even one that the expectations leave aside. */
 const hasBacklog = ({ evaluator: { steadiness } }: Trial): boolean =>

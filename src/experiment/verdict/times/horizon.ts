@@ -41,6 +41,7 @@ import {
 import { shareOfFloor } from '../budget.js';
 import { BEGINNING, CLEAR_FACTOR, FLOOR, GROWTH, LEAD, LENGTH, SEEDS } from '../constants.js';
 import { operationsOf } from '../evaluator.js';
+import { inexactStartsIn } from '../hazards/index.js';
 import {
   costOf,
   driftsOf,
@@ -192,13 +193,23 @@ function steadyPeriod(stated: PlannedScenario, pilot: Pilot, purpose: Purpose): 
   const slowest = slowestWorkWithin(first);
   // Other seeds may take longer to react to a fault.
   const transient = (stated.faults.length > 0 ? 2 : 1) * evaluator.steadiness.stocks.transient();
-  const warmUp = Math.max(first.scenario.warmUp, roundUp(Math.max(transient, slowest)));
+  const warmUp = Math.max(
+    first.scenario.warmUp,
+    roundUp(Math.max(transient, slowest, startForgottenAt(pilot))),
+  );
   const wanted = Math.max(
     GROWTH * slowest,
     sampleLength(pilot, reachOf(first, FLOOR.seeds) - warmUp, purpose),
   );
   const length = Math.max(first.scenario.duration - first.scenario.warmUp, roundUp(Math.ceil(wanted)));
   return continuing(pilot, inWholeCycles(stated, warmUp, length, first));
+}
+
+/** If a bound is missed, the time after which an inexact warm start is not to blame, as far as a sample can wait for it. */
+function startForgottenAt(pilot: Pilot): Instant {
+  const starts = missesOf(pilot).size > 0 ? inexactStartsIn(pilot.scenario, pilot.evaluator.runs) : [];
+  const most = reachOf(pilot.first) / 2;
+  return Math.max(0, ...starts.flatMap(({ forgottenAt }) => (forgottenAt <= most ? forgottenAt : [])));
 }
 
 /**

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { createExperiment } from '../../../../src/experiment/experiment.js';
 import { seedsOf } from '../../../../src/experiment/run/simulate.js';
 import { runOne } from '../../../../src/experiment/run-one.js';
+import { decided } from '../../../support/decided.js';
 import { evaluated } from '../../../support/evaluated.js';
 import { models, type Settings } from '../../../support/small-scenario.js';
 
@@ -30,7 +31,7 @@ function resultOf(settings: Settings, runs: number) {
   do experiment.add(runOne(scenario, models, seeds[experiment.done]!));
   while (experiment.done < Math.min(runs, experiment.needed));
   const result = experiment.result();
-  return { verdict: result.verdict, runs: experiment.done, text: JSON.stringify(result) };
+  return { verdict: result.verdict, runs: experiment.done };
 }
 
 test('sticky connections get four runs for each server, which find the bad placement', () => {
@@ -39,14 +40,14 @@ test('sticky connections get four runs for each server, which find the bad place
   expect(verdict).not.toBe('pass');
 });
 
-test('a pass with fewer runs says that it may be luck', () => {
-  const { verdict, text } = resultOf({}, 1);
-  expect(verdict).toBe('pass');
-  expect(text).toContain('{"kind":"lucky placement","runs":1,"runsNeeded":24}');
-});
+const reasonsWith = (settings: Settings) =>
+  decided({ ...evaluated(STICKY, settings).scenario, seed: '2' }, 1).reasons;
 
-test('balancing each request needs no warning', () => {
-  const { verdict, text } = resultOf({ 'nodes.front.calls.back.balance': 'round-robin' }, 1);
-  expect(verdict).toBe('pass');
-  expect(text).not.toContain('lucky placement');
-});
+test('fewer runs cannot pass', () =>
+  expect(reasonsWith({})).toEqual([{ kind: 'lucky placement', runs: 1, runsNeeded: 24 }]));
+
+test('they pass if one server has room for all connections', () =>
+  expect(reasonsWith({ 'nodes.back.params.operations': '[ compute 1ms ]' })).toEqual([]));
+
+test('they pass if each request is balanced', () =>
+  expect(reasonsWith({ 'nodes.front.calls.back.balance': 'round-robin' })).toEqual([]));
