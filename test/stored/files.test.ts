@@ -5,7 +5,9 @@ import { describe, expect, test } from 'vitest';
 import type { DocumentPart } from '../../reports/pages/document.js';
 import { blocksOf } from '../../reports/pages/page.js';
 import { savedPart } from '../../reports/pages/saved-part.js';
+import { warningTexts } from '../../reports/reason-text.js';
 import type { HuntResult } from '../../src/analysis/results/hunt.js';
+import { published } from '../../src/host/cli/published.js';
 import { openScenario } from '../../src/host/files/scenario-file.js';
 import { textOf } from '../../src/host/page/link.js';
 import { FORMATS, project, STORED, writerOf } from './formats.js';
@@ -117,3 +119,13 @@ test.for(readdirSync(join(STORED, 'scenarios')))('the scenario %s loads without 
   expect(scenario.expect).not.toEqual([]);
   expect(warnings).toEqual([]);
 });
+
+test.for(['lucky placement', 'inexact warm start', 'lasting defect', 'large heap'])(
+  'a stored result keeps the text of the former warning "%s"',
+  (kind) => {
+    const warnings = [{ kind, group: 'api', text: 'The text of an earlier version' }];
+    const stored = { ...JSON.parse(project().read('0.5/result/result.json')), warnings };
+    expect(published(stored)).toMatchObject({ warnings });
+    expect(warningTexts(stored)).toEqual([warnings[0]!.text]);
+  },
+);

@@ -28,7 +28,8 @@ expect: [ availability(users) > 90% ]`;
     const { verdict, reasons } = await decided(RELEASE, {
       duration: '60s',
       'nodes.api.lifecycle.start': '2d',
-      effort: '0.01',
+      effort: '0.002',
+      runs: '3',
     });
     expect([verdict, reasons]).toEqual([
       'inconclusive',
@@ -42,7 +43,12 @@ expect: [ availability(users) > 90% ]`;
     ['pass', { 'nodes.api.versions.v1.errors': '2%' }],
   ])('gives a bound on its failed requests the verdict %s with %j', async ([verdict, settings]) => {
     // A version that stays fails six requests a minute.
-    const total = { duration: '400s', 'expect.0': 'max(deploy.failed-requests) < 100', ...settings };
+    const total = {
+      duration: '400s',
+      runs: '3',
+      'expect.0': 'max(deploy.failed-requests) < 100',
+      ...settings,
+    };
     expect((await decided(RELEASE, total)).verdict).toBe(verdict);
   });
 

@@ -234,9 +234,12 @@ function needsAfter(
     ...coming,
     // Work that the file describes is more than a timer, whose expiry may do nothing.
     ...schedulesAfter(duration, scenario).map(({ period }) => ({ end: around(period) })),
-    // Any stage of a plan may do harm, so no period is skipped.
+    // Any stage of a plan may do harm, so no period is skipped unless the plan is very long.
     ...unfinishedPlans(scenario, last.evaluator.runs).map(
-      ({ name, group }): Need => ({ end: next, reason: { kind: 'remaining plan', plan: name, group } }),
+      ({ name, group }): Need => ({
+        end: next <= precautionReach(last) ? next : Math.max(next, aligned(Math.ceil((1 + LEAD) * duration))),
+        reason: { kind: 'remaining plan', plan: name, group },
+      }),
     ),
     ...startsToForget(measured)
       .filter(({ at }) => at > last.scenario.warmUp)

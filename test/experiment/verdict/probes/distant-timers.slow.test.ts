@@ -11,8 +11,8 @@ effort: 0.1
 duration: 60s
 warmUp: 5s
 nodes:
-  api: { model: caching/cache, params: { upstream: db, ttl: 48h, start: cold } }
-  db: { model: service, lifecycle: { start: 72h }, params: { cores: 4, operations: [ compute constant(200ms) ] } }
+  api: { model: caching/cache, params: { upstream: db, ttl: 48h, start: cold, holdOff: 72h } }
+  db: { model: service, params: { cores: 4, operations: [ compute constant(200ms) ] } }
 clients:
   users: { target: api, arrivals: poisson(30/s), operations: { read: 100% }, keys: uniform(10) }
 expect: [ "p99(users) < 100ms in every 20s" ]
@@ -35,12 +35,12 @@ test('a timer whose expiry is harmless passes, after a longer run that would sho
     'nodes.db.params.operations': '[ compute constant(1ms) ]',
   });
   expect([verdict, followUp.notReached, followUp.continuedTo_s! >= 240]).toEqual(['pass', undefined, true]);
-  expect(followUp.testedTimers).toEqual(['nodes.api.params.ttl', 'nodes.db.lifecycle.start']);
+  expect(followUp.testedTimers).toEqual(['nodes.api.params.ttl', 'nodes.api.params.holdOff']);
 });
 
 test('a timer that nothing starts costs no continuation', () => {
   const { verdict, followUp } = decision(STAMPEDE, { 'nodes.api.params.ttl': 'unlimited' });
-  expect([verdict, followUp]).toEqual(['pass', { testedTimers: ['nodes.db.lifecycle.start'] }]);
+  expect([verdict, followUp]).toEqual(['pass', { testedTimers: ['nodes.api.params.holdOff'] }]);
 });
 
 test('a timer beyond 30 days is only named', () => {
@@ -62,7 +62,7 @@ test.for([
   ['80%', 'fail'],
   ['60%', 'pass'],
 ])(
-  'a hold-off that lowers the hit ratio from 90 to 71 %% gives the bound %s the verdict %s at once',
+  'a hold-off that lowers the hit ratio by a fifth gives the bound %s the verdict %s at once',
   ([bound, verdict]) => {
     const found = decision(`
 duration: 10s
