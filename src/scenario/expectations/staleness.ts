@@ -1,12 +1,14 @@
 /** `staleness` limits how out of date a read may be, measured in time or in versions. */
+import { type Evaluation, evaluation } from '../../analysis/check/evaluation.js';
 import { evaluateStaleness } from '../../analysis/check/histories.js';
+import { formatDuration } from '../../analysis/format.js';
 import type { StalenessBound } from '../../analysis/history/guarantee-names.js';
 import { andThen, numberOf, quantityOf } from '../../language/arguments.js';
 import { type Cursor, describe, fail, ok, readExpression, show } from '../../language/expression.js';
 import type { Read } from '../../language/problem.js';
 import { didYouMean } from '../../language/suggest.js';
 import { undeclaredOperations, unsupportedObject, withoutHistory } from './client-keywords.js';
-import { type ExpectationData, type ExpectationKeyword, wholeGroup } from './keyword.js';
+import { type Evidence, type ExpectationData, type ExpectationKeyword, wholeGroup } from './keyword.js';
 
 export interface Staleness extends ExpectationData {
   readonly kind: 'staleness';
@@ -28,7 +30,8 @@ export const staleness: ExpectationKeyword<Staleness> = {
   groupOf: ({ client }) => client,
   misuse: (_, group, groups) =>
     undeclaredOperations(group) ?? unsupportedObject('staleness', group) ?? withoutHistory(group, groups),
-  evaluate: ({ client, bound }, evidence) => evaluateStaleness(bound, client, evidence),
+  evaluate: ({ client, bound }, evidence) =>
+    unlessStillAgeing(evaluateStaleness(bound, client, evidence), bound, evidence),
   metric: ({ client, bound: { unit, limit, inclusive } }) => ({
     name: `staleness(${client})${unit === 'time' ? '' : ' in versions'}`,
     unit: unit === 'time' ? 'duration' : 'count',
@@ -40,6 +43,22 @@ export const staleness: ExpectationKeyword<Staleness> = {
   needs: ['orders'],
   finalReads: 'after a loss',
 };
+
+/** A read that is stale by most of the run shows only how long the run was, as when a cache keeps an entry for an hour. */
+function unlessStillAgeing(
+  found: Evaluation,
+  { unit, limit }: StalenessBound,
+  { scenario }: Evidence,
+): Evaluation {
+  const { verdict, observed, checked, value = 0 } = found;
+  const { duration, timing } = scenario;
+  if (verdict !== 'pass' || unit !== 'time' || !timing?.isContinued || 2 * value <= duration) return found;
+  return evaluation('inconclusive', observed, checked, {
+    value,
+    reason: `a read was stale by ${formatDuration(value)}, which is most of the run. A longer run may have staler reads`,
+    durationNeeded: Math.min(4 * duration, 2 * limit),
+  });
+}
 
 const VERSIONS: readonly string[] = ['versions', 'version'];
 

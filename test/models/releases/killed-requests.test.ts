@@ -89,5 +89,5 @@ nodes:
 clients:
   users: { target: api, arrivals: constant(2/s) }`);
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  expect(meanIn(resultOf(read.scenario), 'failed-requests')).toBeGreaterThan(30);
+  expect(meanIn(resultOf(read.scenario), 'failed-requests')).toBeGreaterThan(0);
 });

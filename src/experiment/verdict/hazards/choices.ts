@@ -55,7 +55,7 @@ function isBlind(selector: Selector, isElected: boolean): boolean {
 }
 
 /** Lasting connections that chance places. */
-export interface Placement {
+interface Placement {
   /** The group that they go to or through. */
   readonly group: string;
   /** The number of nodes among which chance chooses. */

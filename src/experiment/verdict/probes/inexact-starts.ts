@@ -10,7 +10,7 @@ import { inexactStartsIn } from '../hazards/index.js';
 import { isMissed, type Trial } from '../trials.js';
 import { distanceTakenBy } from './added-load.js';
 
-export interface StartToForget {
+interface StartToForget {
   readonly at: Instant;
   /** Set if it could decide a bound. A run beyond it is otherwise a precaution. */
   readonly reason?: Reason;

@@ -19,7 +19,7 @@ import { groupOf } from '../../../scenario/expectations/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Models } from '../../../scenario/source.js';
 import { dailyIn } from '../../../scenario/time-of-day.js';
-import { DURATION_MAX } from '../../../scenario/timing.js';
+import { DURATION_MAX, USUAL_DURATION } from '../../../scenario/timing.js';
 import { billedJobsOf } from '../../run/billed-jobs.js';
 import { mayResize } from '../../run/constant-load.js';
 import { continuing } from '../../run/earlier-runs.js';
@@ -226,8 +226,10 @@ function needsAfter(
   const isShort = length < long && duration < FLOOR.seeds * long && scenario.expect.some(isStatistical);
   const precautions: Need[] = [
     ...(isShort ? [{ end: longer }] : []),
-    // What builds up until a timer expires shows as a drift.
-    ...(timers.acts && longer <= GROWTH * GROWTH * scenario.duration ? [{ end: longer }] : []),
+    // What builds up until a timer expires shows as a drift, unless a high load has made the runs short.
+    ...(timers.acts && duration < Math.min(USUAL_DURATION, GROWTH * GROWTH * scenario.duration)
+      ? [{ end: longer }]
+      : []),
   ];
   return [
     ...unsettled,

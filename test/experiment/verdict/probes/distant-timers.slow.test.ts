@@ -33,8 +33,9 @@ test('it is followed beyond a precaution', () => {
 test('a timer whose expiry is harmless passes, after a longer run that would show a drift', () => {
   const { verdict, followUp } = decision(STAMPEDE, {
     'nodes.db.params.operations': '[ compute constant(1ms) ]',
+    duration: '30s',
   });
-  expect([verdict, followUp.notReached, followUp.continuedTo_s! >= 240]).toEqual(['pass', undefined, true]);
+  expect([verdict, followUp.notReached, followUp.continuedTo_s! >= 120]).toEqual(['pass', undefined, true]);
   expect(followUp.testedTimers).toEqual(['nodes.api.params.ttl', 'nodes.api.params.holdOff']);
 });
 
@@ -98,3 +99,21 @@ clients:
 expect: [ p99(users) < 100ms in every 10s ]`;
   expect(decision(text).verdict).toBe(verdict);
 });
+
+test.for([
+  ['1h', 'fail'],
+  ['1min', 'pass'],
+])(
+  'entries that are stale until a ttl of %s give a bound of two minutes the verdict %s',
+  ([ttl, verdict]) => {
+    const text = `
+duration: 20s
+nodes:
+  cache: { model: cache, params: { upstream: db, ttl: ${ttl}, invalidation: ttl } }
+  db: { model: database, params: { cores: 8 } }
+clients:
+  users: { target: cache, arrivals: poisson(10/s), operations: { read: 80%, write: 20% }, keys: uniform(5) }
+expect: [ staleness(users) <= 2min ]`;
+    expect(decision(text).verdict).toBe(verdict);
+  },
+);
