@@ -4,6 +4,7 @@ import { modesOf, settingsFor } from '../../../src/experiment/search/failure-mod
 import { rowOf, THOROUGH } from '../../../src/experiment/search/failure-modes/row.js';
 import { calmIfLarge, screen } from '../../../src/experiment/search/failure-modes/screening.js';
 import { sourceOfText } from '../../support/advice.js';
+import { effort } from '../../support/effort.js';
 import { runnerOf } from '../../support/runner.js';
 
 /** The cache restarts empty, and takes weeks to fill. Each of 50 messages a second then holds the only thread for a fetch. */
@@ -30,14 +31,19 @@ async function screened(fetch: string) {
   const runner = runnerOf();
   const mode = modesOf(base).find(({ text }) => text === 'the only node of cache lost');
   const { row, length } = await screen(mode, bench, await calmIfLarge(1e6, bench, runner), runner);
-  return row ?? (await rowOf(mode, settingsFor(mode, length, base), bench, THOROUGH, runner)).row;
+  const whole = () => rowOf(mode, settingsFor(mode, length, base), bench, THOROUGH, runner);
+  return { row, whole };
 }
 
-test('a load of 107 % after the failure gets a whole verdict, which fails', async () => {
-  const { verdict, isScreened, reasons } = await screened('21ms');
-  expect([verdict, isScreened, reasons[0]?.kind]).toEqual(['fail', undefined, 'growing backlog']);
+test('one run does not decide a failure that leaves a load of 107 %', async () => {
+  expect((await screened('21ms')).row).toBeUndefined();
+});
+
+test.runIf(effort(false, true))('its whole verdict finds the backlog', async () => {
+  const { row } = await (await screened('21ms')).whole();
+  expect([row.verdict, row.reasons[0]?.kind]).toEqual(['fail', 'growing backlog']);
 });
 
 test('control: a load of 27 % holds in one run', async () => {
-  expect(await screened('5ms')).toMatchObject({ verdict: 'pass', isScreened: true });
+  expect((await screened('5ms')).row).toMatchObject({ verdict: 'pass', isScreened: true });
 });

@@ -236,13 +236,7 @@ function needsAfter(
     ...coming,
     // Work that the file describes is more than a timer, whose expiry may do nothing.
     ...schedulesAfter(duration, scenario).map(({ period }) => ({ end: around(period) })),
-    // Any stage of a plan may do harm, so no period is skipped unless the plan is very long.
-    ...unfinishedPlans(scenario, last.evaluator.runs).map(
-      ({ name, group }): Need => ({
-        end: next <= precautionReach(last) ? next : Math.max(next, aligned(Math.ceil((1 + LEAD) * duration))),
-        reason: { kind: 'remaining plan', plan: name, group },
-      }),
-    ),
+    ...untilPlansEnd(last, next, aligned),
     ...startsToForget(measured)
       .filter(({ at }) => at > last.scenario.warmUp)
       .map(
@@ -269,6 +263,16 @@ const mayBeOverloaded = (measured: Trial, last: Trial, end: Instant): boolean =>
   end <= Math.min(DAY, durationFor(FLOOR.work, last)) &&
   // One short run may dip below saturation by chance, so the mean of the measured runs counts too.
   [measured, last].some(({ evaluator }) => evaluator.steadiness.stocks.isSaturated());
+
+/** Any stage of a plan may do harm, so no period is skipped unless the plan is very long. */
+function untilPlansEnd(last: Trial, next: Instant, aligned: (end: number) => Instant): Need[] {
+  const { scenario, evaluator } = last;
+  const further = Math.max(next, aligned(Math.ceil((1 + LEAD) * scenario.duration)));
+  return unfinishedPlans(scenario, evaluator.runs).map(({ name, group }) => ({
+    end: next <= precautionReach(last) ? next : further,
+    reason: { kind: 'remaining plan', plan: name, group },
+  }));
+}
 
 /** The periods after `reached` that show the rest of a load that ends, and the changes during it. */
 function untilLoadEnds(scenario: Scenario, reached: Instant, around: (at: Instant) => Instant): Need[] {

@@ -27,7 +27,7 @@ test('a timer that does harm if it is short leaves the verdict open, and a longe
 
 test('it is followed beyond a precaution', () => {
   const { verdict, followUp } = decision(STAMPEDE, { 'nodes.api.params.ttl': '1h' });
-  expect([verdict, followUp.heldUntil_s! > 1000]).toEqual(['fail', true]);
+  expect([verdict, followUp.continuedTo_s! >= 3600]).toEqual(['fail', true]);
 });
 
 test('a timer whose expiry is harmless passes, after a longer run that would show a drift', () => {
