@@ -24,7 +24,11 @@ export function hottestOf(steady: Steady, ends: readonly number[], keyShare: num
   const hot = cooler < 0 ? following : following.slice(0, cooler);
   const expiries =
     keyShare *
-    sumOf(hot, ({ load, first, end, lookups }) => (end - first) * lookups * missRatio({ ...load, holdOff: 0 }, lifetime));
+    sumOf(
+      hot,
+      ({ load, first, end, lookups }) =>
+        (end - first) * lookups * missRatio({ ...load, holdOff: 0 }, lifetime),
+    );
   if (lifetime.ttl === Infinity) return undefined;
   return {
     space: top.space,
