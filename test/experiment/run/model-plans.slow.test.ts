@@ -27,7 +27,8 @@ expect: [ availability(users) > 90% ]`;
   test('cannot pass if the budget ends before it does', async () => {
     const { verdict, reasons } = await decided(RELEASE, {
       duration: '60s',
-      'nodes.deploy.params': '{ group: api, version: v2, at: 30s, stages: [ 25% ], bake: 2d }',
+      'nodes.deploy.params':
+        '{ group: api, version: v2, at: 30s, strategy: canary, stages: [ 25% ], bake: 2d }',
       effort: '0.002',
       runs: '3',
     });
