@@ -40,7 +40,7 @@ import { expectationResultOf } from './bounds/result.js';
 import { overWholePeriods } from './bounds/schedules.js';
 import { ceilingOf, seedsWithin, shareOfFloor, workOf } from './budget.js';
 import { FLOOR, RUN_OVERHEAD, SEEDS } from './constants.js';
-import { choicesIn, doubtAbout, growsWith } from './hazards/index.js';
+import { choicesIn, doubtAbout, growsWith, unlessDueToStart } from './hazards/index.js';
 import { isOpenByEpisode } from './open-by-episode.js';
 import { goodputOf, totalOf } from './statistics/goodput.js';
 import { createShares, isSteady } from './statistics/shares.js';
@@ -142,7 +142,8 @@ export function createEvaluator(scenario: PlannedScenario, options: EvaluatorOpt
     expectations: () =>
       expect.map((expectation, i) => {
         const own = resultOf(expectation, bySeedOf(runs, 'evaluations', i));
-        const result = withCellError(own, expectation, scenario.plan?.cell?.error);
+        const widened = withCellError(own, expectation, scenario.plan?.cell?.error);
+        const result = isStatistical(expectation) ? unlessDueToStart(widened, scenario, runs) : widened;
         const dilution = result.verdict !== 'fail' && evidence.dilutionOf(expectation);
         return dilution ? { ...result, dilution } : result;
       }),
