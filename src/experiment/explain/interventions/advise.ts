@@ -28,7 +28,7 @@ import { candidatesOf } from './candidates.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
 import { type Confirmation, type Effect, type Listener, searchRemedies, type Trials } from './remedies.js';
-import { failsMore, losesTooMany, scorerOf } from './score.js';
+import { failsMore, losesTooMany, scorerOf, TIGHTNESS_MAX, tightnessOf } from './score.js';
 import { SCREEN_SEEDS_MAX, screenOf, shortened } from './screen.js';
 import { GAIN_MIN, type Screen, settingsOf } from './search.js';
 
@@ -216,8 +216,8 @@ function trialsOf(setup: Setup, brief: Screen): Trials {
       return after && compared(base, after, improvedMetric(base, after, subject, missed));
     },
     ...(safety && { mayPass: safety.mayPass }),
-    async confirm(changes, hasLarger = false): Promise<Confirmation | undefined> {
-      const tested = await testFresh(changes, hasLarger, setup);
+    async confirm(changes, hasFallback = false): Promise<Confirmation | undefined> {
+      const tested = await testFresh(changes, hasFallback, setup, await showsAtAnyTimes(setup));
       if (tested === undefined) return undefined;
       const { before, after, verdict, uncertainty, dependsOn, ...found } = tested;
       const effect = {
@@ -258,15 +258,16 @@ function rarityOf({ reasons, seeds }: Result): number {
 
 const isClose = ({ reason }: ExpectationResult): boolean => reason?.kind === 'close';
 
+/** Whether more runs could at best show a pass that is too narrow for advice. */
+const isTooNarrow = (result: ExpectationResult): boolean =>
+  result.verdict === 'inconclusive' && result.metric?.value != null && tightnessOf(result) > TIGHTNESS_MAX;
+
 /** A size that is close to its bound gets as much work as a close value of a search. Small runs thus prevent a needlessly large remedy. */
-const affordableRuns = ({ clues, screen }: Setup): number =>
-  Math.min(
-    SEEDS.max,
-    Math.floor((CLOSE_SHARE * ceilingOf(clues.scenario)) / (screen.base.observation.events + RUN_OVERHEAD)),
-  );
+const affordableRuns = ({ clues }: Setup, { events }: { readonly events: number }): number =>
+  Math.min(SEEDS.max, Math.floor((CLOSE_SHARE * ceilingOf(clues.scenario)) / (events + RUN_OVERHEAD)));
 
 /** The stopping rule of `foretell run`, with fewer runs at most, but enough that the failure would have recurred several times. */
-function runsWanted(evaluator: Evaluator, hasLarger: boolean, setup: Setup): number {
+function runsWanted(evaluator: Evaluator, hasFallback: boolean, setup: Setup): number {
   const { clues, result } = setup;
   const { min, usual, close, max } = CONFIRMATION_RUNS;
   const { length } = evaluator.runs;
@@ -281,9 +282,11 @@ function runsWanted(evaluator: Evaluator, hasLarger: boolean, setup: Setup): num
     return length;
   const isOpen = results.some((each) => isClose(each) || each.reason?.kind === 'too short');
   // A larger size would need the seeds of the floor from the start, so this one gets them first.
-  const isTooSmall = hasLarger && results.some((each) => isClose(each) && !wasOpen(each, result));
+  const isTooSmall = hasFallback && results.some((each) => isClose(each) && !wasOpen(each, result));
+  const isHopeless = hasFallback && clues.failed.some((i) => isTooNarrow(results[i]!));
+  const needed = isHopeless ? min : isTooSmall ? FLOOR.seeds : isOpen ? close : max;
   const most = Math.min(
-    Math.max(isTooSmall ? FLOOR.seeds : isOpen ? close : max, affordableRuns(setup)),
+    Math.max(needed, affordableRuns(setup, evaluator.runs[0]!)),
     Math.max(usual, clues.scenario.runs ?? Infinity),
   );
   return Math.max(Math.ceil(RECURRENCES * rarityOf(result)), Math.min(evaluator.wanted, most));
@@ -293,6 +296,7 @@ function runsWanted(evaluator: Evaluator, hasLarger: boolean, setup: Setup): num
 function untilFailed(evaluator: Evaluator): number {
   const { length } = evaluator.runs;
   if (length < 2) return 2;
+  if (evaluator.steadiness.steadiness.kind === 'growing') return length;
   const hasFailed = evaluator.expectations().some(({ verdict }) => verdict === 'fail');
   return hasFailed && evaluator.wanted <= length ? length : 2 * length;
 }
@@ -308,9 +312,9 @@ type Objection = Pick<Confirmation, 'shortfall' | 'remaining'>;
 /** Compares a change with the failure on fresh seeds, and then decides the file with it. */
 async function testFresh(
   changes: readonly Override[],
-  hasLarger: boolean,
+  hasFallback: boolean,
   setup: Setup,
-  hasOwnTimes = showsAtAnyTimes(setup),
+  hasOwnTimes: boolean,
 ): Promise<
   | (Objection &
       Pick<Effect, 'verdict' | 'uncertainty' | 'dependsOn'> &
@@ -318,8 +322,8 @@ async function testFresh(
   | undefined
 > {
   const { bench, clues, screen, result } = setup;
-  const seeds = freshSeeds(Math.max(CONFIRMATION_RUNS.max, affordableRuns(setup)));
-  const wanted = (evaluator: Evaluator) => runsWanted(evaluator, hasLarger, setup);
+  const seeds = freshSeeds(Math.max(CONFIRMATION_RUNS.max, affordableRuns(setup, screen.base.observation)));
+  const wanted = (evaluator: Evaluator) => runsWanted(evaluator, hasFallback, setup);
   // The pilot run leaves a core idle, and often chooses the times of the failure again.
   const [[after]] = await Promise.all([
     bench.observe([changes], seeds, { wanted, hasOwnTimes }),
@@ -327,15 +331,18 @@ async function testFresh(
   ]);
   if (after === undefined) return undefined;
   // The new seeds may be easier or harder, so they are also run without the change. Only a harm needs all of them.
-  const mayHarm = losesTooMany(screen.base.observation, after, clues.isOfSafety);
-  if (mayHarm && hasOwnTimes) return testFresh(changes, hasLarger, setup, false);
+  const mayHarm =
+    losesTooMany(screen.base.observation, after, clues.isOfSafety) &&
+    !(hasOwnTimes && (await isOnlyLessDiluted(changes, after, setup)));
+  if (mayHarm && hasOwnTimes) return testFresh(changes, hasFallback, setup, false);
   const known = mayHarm ? undefined : failureOnAnySeed(setup);
   const [before] = known
     ? [known]
     : await bench.observe([[]], after.seeds, mayHarm ? {} : { wanted: untilFailed });
   if (before === undefined) return undefined;
   const seen = { before, after, verdict: after.verdict };
-  if (after.verdict === 'fail' || clues.failed.some((i) => isClose(after.expectations[i]!)))
+  const isUndecided = (each: ExpectationResult) => isClose(each) || (hasFallback && isTooNarrow(each));
+  if (after.verdict === 'fail' || clues.failed.some((i) => isUndecided(after.expectations[i]!)))
     return { ...seen, ...objectionTo({ ...after, followUp: {} }, result) };
   if (isNeedless(before, after, clues)) return { ...seen, shortfall: 'needless' };
   if (mayHarm && losesTooMany(before, after, clues.isOfSafety)) return { ...seen, shortfall: 'harms' };
@@ -392,11 +399,41 @@ function failureOnAnySeed({ clues, screen, result }: Setup): Observation | undef
     : undefined;
 }
 
-/** Whether the failure needs neither particular seeds nor other times than a verdict chooses at first. */
-const showsAtAnyTimes = (setup: Setup): boolean =>
-  failureOnAnySeed(setup) !== undefined &&
-  setup.result.followUp === undefined &&
-  setup.clues.scenario.expect.length === setup.result.expectations.length;
+/**
+ * Whether the failure needs neither particular seeds nor other times than a verdict chooses at first. A clear failure rests on
+ * too few seeds to show that, so it gets the first fresh ones, which each confirmation needs anyway.
+ */
+async function showsAtAnyTimes(setup: Setup): Promise<boolean> {
+  const { bench, clues, result } = setup;
+  const { continuedTo_s, ...elsewhere } = result.followUp ?? {};
+  const isOverloaded = result.steadiness.kind === 'growing';
+  const isAtOtherTimes = Object.keys(elsewhere).length > 0 || (continuedTo_s !== undefined && !isOverloaded);
+  if (isAtOtherTimes || clues.scenario.expect.length !== result.expectations.length) return false;
+  if (failureOnAnySeed(setup) !== undefined) return true;
+  if (clues.isOfSafety || rarityOf(result) > 1) return false;
+  const [fresh] = await bench.observe([[]], freshSeeds(2));
+  if (fresh === undefined) return false;
+  if (isOverloaded && fresh.reasons.some(({ kind }) => kind === 'growing backlog')) return true;
+  const isMissed = (i: number) => fresh.expectations[i]!.seeds.length === fresh.seeds.length;
+  return clues.failed.length > 0 && clues.failed.every(isMissed);
+}
+
+/**
+ * A change that ends an outage sooner gets a shorter period, in which fewer failures are a larger share. It does no harm if
+ * it also loses no more in the period of the failure.
+ */
+async function isOnlyLessDiluted(
+  changes: readonly Override[],
+  after: Observation,
+  { bench, screen }: Setup,
+): Promise<boolean> {
+  const { observation: before } = screen.base;
+  const dilution = after.operations / after.seeds.length / (before.operations / before.seeds.length);
+  if (!(dilution < 1) || losesTooMany(before, { ...after, failed: dilution * after.failed }, false))
+    return false;
+  const [same] = await bench.observe([changes], before.seeds);
+  return same !== undefined && !losesTooMany(before, same, false);
+}
 
 /** Why a change with this verdict is no remedy for the failure in `result`, if it is none. */
 function objectionTo(

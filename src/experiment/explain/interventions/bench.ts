@@ -1,6 +1,7 @@
 /** Runs changed scenarios for a search, and counts what that costs. */
 
 import { put } from '../../../kernel/collect.js';
+import type { Duration, Instant } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Override } from '../../../scenario/settings.js';
 import { ifMistake, type LoadedScenario } from '../../../scenario/source.js';
@@ -11,6 +12,7 @@ import { withForced, withShortened, withTimes } from '../../run/other-times.js';
 import { withProgress } from '../../run/progress.js';
 import { type PlannedScenario, type RunPlan, withPlan } from '../../run/run-plan.js';
 import type { Runner } from '../../run/runs.js';
+import { changesOf } from '../../run/stated-changes.js';
 import { needsPilots } from '../../run/warm-up.js';
 import { workOf } from '../../verdict/budget.js';
 import { SEEDS } from '../../verdict/constants.js';
@@ -26,12 +28,14 @@ import type { Excerpt } from './excerpt.js';
 import { longRunObservation, unforced } from './long-run.js';
 import { type Observation, observationOf } from './observation.js';
 
-interface Observing {
+export interface Observing {
   /** Returns the number of runs that a variant needs. By default it uses all seeds, with a limit on events. */
   readonly wanted?: ((evaluator: Evaluator) => number) | undefined;
   /** Ends the runs of a variant as soon as one of them is hopeless. */
   readonly stopsIfHopeless?: RunPlan['stopsIfHopeless'] | undefined;
   readonly excerpt?: Excerpt | undefined;
+  /** Set if an excerpt of each variant has been counted as its whole run already. */
+  readonly isCounted?: boolean;
   /** Gives each variant the times of its own verdict, which can then use the same runs. */
   readonly hasOwnTimes?: boolean;
 }
@@ -103,7 +107,7 @@ export function createBench(
   };
   const warmed = withCommonWarmUp(() => pointOf([], 0, false), runner);
   const observe: Bench['observe'] = async (variants, seeds, options = {}) => {
-    const { wanted, excerpt, hasOwnTimes } = options;
+    const { wanted, excerpt, hasOwnTimes, isCounted } = options;
     const isWeighted = !hasOwnTimes && shown !== undefined && unforced(shown) !== undefined;
     const stopsIfHopeless = isWeighted ? undefined : options.stopsIfHopeless;
     const observations = variants.map((): Observation | undefined => undefined);
@@ -124,7 +128,8 @@ export function createBench(
     };
     for await (const { variant, collector, isComplete } of runVariants(plan, runner)) {
       const isChanged = variants[variant.index]!.length > 0;
-      if (isChanged)
+      if (isChanged && isCounted) countAgain(counts, collector.trial);
+      else if (isChanged)
         count(counts, (excerpt ? points[variant.index]! : variant).scenario, pace, collector.trial);
       const { evaluator } = collector.trial;
       if (!isComplete || evaluator.runs.length === 0) continue;
@@ -179,11 +184,24 @@ function count(
   { scenario, evaluator }: Trial,
 ): void {
   const { endedAt = Infinity, stopped } = evaluator.runs.at(-1) ?? {};
-  const skipped = stopped ? faultAt(whole) - faultAt(scenario) : whole.duration - scenario.duration;
+  const skipped = stopped ? skippedBefore(endedAt, whole, scenario) : whole.duration - scenario.duration;
   counts.runs += 1;
   // With so few digits, the sum is the same in any order.
   counts.wholeRuns += Math.round(1024 * Math.min(1, (endedAt + skipped) / whole.duration)) / 1024;
   counts.skippedWork += Math.round(workOf(scenario, { events: pace * skipped }));
+}
+
+/** How much later the whole run would have stopped than its excerpt. */
+function skippedBefore(endedAt: Instant, whole: Scenario, excerpt: Scenario): Duration {
+  if (changesOf(whole).length > 0) return faultAt(whole) - faultAt(excerpt);
+  const measured = Math.max(0, endedAt - excerpt.warmUp) / (excerpt.duration - excerpt.warmUp);
+  return Math.round(measured * (whole.duration - excerpt.duration));
+}
+
+/** Counts the latest run of a variant, whose work has been counted as skipped. */
+function countAgain(counts: Record<keyof Bench['counts'], number>, { scenario, evaluator }: Trial): void {
+  counts.runs += 1;
+  counts.skippedWork -= workOf(scenario, evaluator.runs.at(-1) ?? { events: 0 });
 }
 
 function loaderOf({ source, settings }: Editable, shown: PlannedScenario | undefined): Bench['load'] {

@@ -57,6 +57,8 @@ export interface Pressure {
   readonly resource: string;
   readonly value: number;
   readonly isUneven: boolean;
+  /** Whether any work has waited for it, or was rejected. */
+  readonly isReached: boolean;
   /** The mean over the whole run. */
   readonly utilisation: number;
 }
@@ -141,13 +143,18 @@ export const pressureAt = ({ pressures }: Observation, group?: string, resource?
   );
 
 /** The highest pressure on the resources that a candidate relieves. */
-export function pressureOn(observation: Observation, { factor, relieves }: Candidate): number {
-  if (relieves === undefined) return pressureAt(observation, factor.group, factor.resource);
-  const relieved = observation.pressures.filter(
-    ({ group, resource }) => group === (relieves.group ?? group) && relieves.resources.includes(resource),
+export const pressureOn = (observation: Observation, candidate: Candidate): number =>
+  Math.max(0, ...relievedBy(candidate, observation).map(({ value }) => value));
+
+export const relievedBy = (
+  { factor, relieves }: Candidate,
+  { pressures }: Observation,
+): readonly Pressure[] =>
+  pressures.filter(({ group, resource }) =>
+    relieves === undefined
+      ? group === factor.group && resource === (factor.resource ?? resource)
+      : group === (relieves.group ?? group) && relieves.resources.includes(resource),
   );
-  return Math.max(0, ...relieved.map(({ value }) => value));
-}
 
 /** The pressure on a resource that rejects work, or on a saturated one without a queue. */
 const PRESSURE_WITHOUT_QUEUE = 0.7;
@@ -172,6 +179,7 @@ function pressuresOf(scenario: Scenario, metrics: Metrics, goodput: readonly Goo
       resource: name,
       utilisation: utilisationOf(resource) ?? 0,
       isUneven: resource.busiestNode !== undefined || utilisation < PEAK_WEIGHT * byQueue,
+      isReached: waiting > 0 || rejected > 0,
       value: Math.max(value, rejected > 0 ? PRESSURE_WITHOUT_QUEUE : 0),
     };
   });

@@ -23,7 +23,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import type { PlannedScenario } from '../../run/run-plan.js';
 import { addsCapacity, breaksLoop, type Candidate } from './candidate.js';
 import { totalDuration } from './ladder.js';
-import { type Observation, pressureAt, pressureOn } from './observation.js';
+import { type Observation, pressureAt, pressureOn, relievedBy } from './observation.js';
 
 /** What is known about a failure before any change is tried. */
 export interface Clues {
@@ -89,6 +89,7 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
   return (candidate) => {
     const { factor, against, isStated, givesUp, weight } = candidate;
     const { group, resource, role } = factor;
+    if (raisesIdleLimit(candidate, observation)) return 0;
     const waited = waitedShare(candidate, clues, observation);
     const isReplaced = replaced.includes(factor.callee ?? group ?? '');
     if ((clues.faulted || isReplaced) && waited > 1 / ALIKE) return 1;
@@ -108,6 +109,14 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
       ? Math.max(0.9 * weight * pressureOf(group), NEIGHBOUR * general)
       : Math.max(pressureOf(group, resource), 0.3 * general);
   };
+}
+
+/** Whether the candidate raises a limit that is far from its use, and has never held any work back. */
+function raisesIdleLimit(candidate: Candidate, observation: Observation): boolean {
+  const { role, resource } = candidate.factor;
+  if (role !== 'limit' || candidate.direction !== 'more' || resource === undefined) return false;
+  const limits = relievedBy(candidate, observation);
+  return limits.length > 0 && limits.every(({ isReached, value }) => !isReached && value < UNLIKELY);
 }
 
 /** Two durations are alike if they differ by less than this factor. */

@@ -10,7 +10,7 @@ import { addsCapacity, type Candidate, isFree, isFreePolicy } from './candidate.
 import { changesDuration } from './ladder.js';
 import type { Observation } from './observation.js';
 import type { Clues } from './priority.js';
-import { compareCosts } from './score.js';
+import { compareCosts, TIGHTNESS_MAX } from './score.js';
 import {
   type Attempt,
   BATCH_SIZE,
@@ -19,6 +19,7 @@ import {
   createSearch,
   extended,
   GAIN_MIN,
+  GENEROUS,
   gainOf,
   isClear,
   isOfWork,
@@ -29,7 +30,7 @@ import {
   type Search,
   settingsOf,
 } from './search.js';
-import { cheapest, smallest, smallestOfBest, withoutNeedless } from './shrink.js';
+import { cheapest, losesHeadroom, smallest, smallestOfBest, withoutNeedless } from './shrink.js';
 import { mayShortenPath, unloadedPath } from './unloaded-latency.js';
 
 /** The experiments behind advice. Runs and hunts each have their own. */
@@ -39,9 +40,9 @@ export interface Trials extends Screen {
   /**
    * Tests changes on seeds that the search has not used. Returns `undefined` if the runs do not finish.
    *
-   * @param hasLarger whether a larger change can be tested instead of deciding a narrow pass
+   * @param hasFallback whether a larger size or a clearer change can be tested instead of deciding a narrow pass
    */
-  confirm(changes: readonly Override[], hasLarger?: boolean): Promise<Confirmation | undefined>;
+  confirm(changes: readonly Override[], hasFallback?: boolean): Promise<Confirmation | undefined>;
   /** Whether changes pass the cases in which hunts have refuted others. This is much cheaper than `confirm`. */
   mayPass?(changes: readonly Override[]): Promise<boolean>;
   /** Describes the effect of a change on the failure. Returns `undefined` if that needs runs, and they do not finish. */
@@ -229,9 +230,6 @@ const failsOnlyHunt = (tested: Confirmation): boolean => tested.shortfall === 'h
 const preventsWork = (tested: Confirmation): boolean =>
   !isRemedy(tested) && tested.effect.breaks !== undefined;
 
-/** Fresh seeds may use this much more than the allowance, which one seed has kept. */
-const TIGHTNESS_MAX = 1.15;
-
 const isNarrow = ({ tightness = 0 }: Tested): boolean => tightness > TIGHTNESS_MAX;
 
 /** A narrow pass is advice only if there is no clear one. */
@@ -259,10 +257,15 @@ async function testPassing(
   hooks: Hooks,
 ): Promise<Tested[]> {
   const tested: Tested[] = [];
+  let reserve: readonly Attempt[] = [];
   while (!tested.some((each) => isRemedy(each) || failsOnlyHunt(each))) {
-    const passed = await nextPassing(search, trials, hooks.passed);
+    const passed = reserve.length > 0 ? reserve : await nextPassing(search, trials, hooks.passed);
     if (passed.length === 0) break;
-    const sorted = inOrderOfTesting(passed, trials);
+    reserve = nearSaturation(passed);
+    const sorted = inOrderOfTesting(
+      passed.filter((each) => !reserve.includes(each)),
+      trials,
+    );
     const waiting = new Set(sorted);
     // Hunts use all threads for one variant.
     const shrunk = trials.isOfProperty ? [] : await smallestOfBest(sorted.slice(0, remediesMax), search);
@@ -276,6 +279,7 @@ async function testPassing(
             attempt,
             shrunk[sorted.indexOf(attempt)] ?? (await smallest(attempt, search)),
             trials,
+            !isClear(attempt) && [...waiting].some(isClear),
           )),
         );
       waiting.delete(attempt);
@@ -283,6 +287,19 @@ async function testPassing(
     }
   }
   return tested.length > 0 ? tested : testUndecided(search, trials);
+}
+
+/**
+ * The narrow passes and the capacities that leave a resource nearly saturated, although a clear pass does not. They would be poor
+ * advice, and their verdicts need the longest runs, so they are tested only if all others are refuted.
+ */
+export function nearSaturation(passed: readonly Attempt[]): readonly Attempt[] {
+  const found = passed.filter(
+    (each) =>
+      (!isClear(each) || each.moves.every(({ candidate }) => addsCapacity(candidate))) &&
+      passed.some((rival) => isClear(rival) && !isOfWork(rival.moves) && losesHeadroom(rival, each)),
+  );
+  return found.length < passed.length ? found : [];
 }
 
 /** A variant that contains a refuted change has probably passed by the same luck, so it waits for the others. `tested` may grow. */
@@ -313,7 +330,7 @@ async function nextPassing(
   const isConvincing = (each: Attempt) => isClear(each) || each.tightness <= (1 + trials.base.tightness) / 2;
   const take = async (found: readonly Attempt[]) => {
     for (const attempt of found.filter(({ isMet }) => isMet))
-      passed.push(...(await shrunkPasses(attempt, search, onPass)));
+      passed.push(...(await shrunkPasses(await clearerSizeOf(attempt, search, trials), search, onPass)));
   };
   const advance = async (batch: Parameters<Search['advance']>[0]) => {
     const found = trials.spent() < 1 && !trials.isStopped() ? await search.advance(batch) : undefined;
@@ -331,6 +348,13 @@ async function nextPassing(
     if (!hasFreeLeft && !hasOthersLeft) break;
   }
   return [...new Set(passed.some(isConvincing) ? passed.filter(isConvincing) : passed)];
+}
+
+/** A narrow pass gets a larger size first. If that passes clearly, no other change needs to be added to it. */
+async function clearerSizeOf(passed: Attempt, search: Search, trials: Trials): Promise<Attempt> {
+  if (isClear(passed) || passed.isHarmful || passed.moves.length > 1) return passed;
+  const larger = await search.attempt(enlarged(passed.moves, GENEROUS, trials), 'whole');
+  return larger && isClear(larger) ? larger : passed;
 }
 
 /** The forms of a passing variant without needless and costly moves. There are none if it does harm. */
@@ -372,8 +396,17 @@ const waitsLonger = (move: Move): boolean =>
   move.candidate.factor.role === 'setting' &&
   changesDuration(settingsOf([move]));
 
-/** Confirms the smallest size. One seed can make that too small, so larger sizes are tested if it does not pass. */
-async function test(generous: Attempt, shrunk: Attempt, trials: Trials): Promise<Tested[]> {
+/**
+ * Confirms the smallest size. One seed can make that too small, so larger sizes are tested if it does not pass.
+ *
+ * @param hasRival whether a variant with a clearer pass waits for its test
+ */
+async function test(
+  generous: Attempt,
+  shrunk: Attempt,
+  trials: Trials,
+  hasRival: boolean,
+): Promise<Tested[]> {
   const least = trials.isOfProperty ? withMargin(shrunk.moves, trials) : shrunk.moves;
   // If the generous size passes just as narrowly, a larger one would only get another chance with luckier seeds.
   const factors = isClear(shrunk) || shrunk === generous ? [1.3, 3] : [];
@@ -388,7 +421,7 @@ async function test(generous: Attempt, shrunk: Attempt, trials: Trials): Promise
     const hasLarger = i < sizes.size - 1;
     // Beyond the budget, only the largest size gets another test.
     if (i > 0 && hasLarger && trials.spent() >= OVERDRAFT) continue;
-    const confirmation = await trials.confirm(settingsOf(moves), hasLarger);
+    const confirmation = await trials.confirm(settingsOf(moves), hasLarger || hasRival);
     if (confirmation !== undefined) last = [{ ...confirmation, moves }];
     const shortfall = confirmation?.shortfall;
     // The size was fitted to the time of the failure, so a slightly larger resource would only fill a little later.
@@ -590,12 +623,12 @@ async function closestOf(
   if (best === undefined || trials.isStopped()) return undefined;
   const keepsGain = (each: Attempt) => !each.isHarmful && helpOf(each) >= (1 - GAIN_LOSS_MAX) * helpOf(best);
   const closest = best.isMet ? best : await smallest(best, search, keepsGain);
-  const { moves, observation } = closest;
+  const { moves } = closest;
   const effect = await trials.effectOf(closest);
   if (effect === undefined) return undefined;
-  return best.isMet
-    ? { moves, effect, shortfall: best.isHarmful ? 'harms' : 'unconfirmed' }
-    : { moves, effect, shortfall: 'misses', remaining: remainingIn(observation) };
+  if (best.isMet) return { moves, effect, shortfall: best.isHarmful ? 'harms' : 'unconfirmed' };
+  const [whole = closest] = await trials.score([settingsOf(moves)], 'whole');
+  return { moves, effect, shortfall: 'misses', remaining: remainingIn(whole.observation) };
 }
 
 /** Returns a function that tells how much of the failure a variant removes, from 0 to 1. */

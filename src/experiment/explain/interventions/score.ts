@@ -24,12 +24,17 @@ export interface Score {
   readonly isDropped?: true;
 }
 
+/** Fresh seeds may use this much more than the allowance, which one seed has kept. */
+export const TIGHTNESS_MAX = 1.15;
+
 /** The share of its bound that a metric may use. Rates, counts and costs hardly vary, and often have no room to spare. */
 function allowanceOf({ metric }: ExpectationResult): number {
   // Rare failures vary more between seeds than frequent ones.
   if (metric?.unit === 'ratio' && scaleOf(metric) < 0.05) return 0.7;
   return metric?.unit === 'ms' || metric?.unit === 'ratio' ? 0.85 : 1;
 }
+
+export const tightnessOf = (result: ExpectationResult): number => usedBy(result) / allowanceOf(result);
 
 /** Scores variants that have the same seeds as `base`. `failed` has the indexes of the expectations to repair. */
 export const scorerOf =
@@ -38,7 +43,7 @@ export const scorerOf =
     const { expectations, reasons, missed, unfinished } = observation;
     const used = expectations.map(usedBy);
     const isBroken = reasons.some(breaksRun);
-    const tight = failed.map((i) => used[i]! / allowanceOf(expectations[i]!));
+    const tight = failed.map((i) => tightnessOf(expectations[i]!));
     const isWorse = (share: number, i: number) =>
       !failed.includes(i) && share > Math.max(1, usedBy(base.expectations[i]!));
     return {

@@ -4,9 +4,10 @@ import { valuesNeeded } from '../../../analysis/metrics/histogram.js';
 import type { ExpectationResult } from '../../../analysis/results/result.js';
 import { type Expectation, isMetric } from '../../../scenario/expectations/index.js';
 import { usedBy } from '../../verdict/bounds/strain.js';
-import type { Bench } from './bench.js';
-import { type Excerpt, excerptOf } from './excerpt.js';
+import type { Bench, Observing } from './bench.js';
+import { excerptOf } from './excerpt.js';
 import type { Observation } from './observation.js';
+import { inStages, openingOf, showsFailure } from './opening.js';
 import type { Clues } from './priority.js';
 import { scorerOf } from './score.js';
 import type { Screen } from './search.js';
@@ -43,8 +44,12 @@ const isMeasurable = (bound: Expectation, { metric, checked }: ExpectationResult
 /** An excerpt shows a failure if each missed bound is used as much as in the whole run, within this factor. */
 const ALIKE = 1.25;
 
-/** The same screen with shorter runs, if an excerpt shows the failure. */
+/** The same screen with shorter runs, if an excerpt or the opening shows the failure. */
 export async function shortened(whole: Screen, bench: Bench, clues: Clues): Promise<Screen> {
+  return (await onExcerpt(whole, bench, clues)) ?? (await onOpening(whole, bench, clues)) ?? whole;
+}
+
+async function onExcerpt(whole: Screen, bench: Bench, clues: Clues): Promise<Screen | undefined> {
   const { observation: failure } = whole.base;
   const excerpt = excerptOf(failure, clues);
   const [brief] = excerpt ? await bench.observe([[]], failure.seeds, { excerpt }) : [];
@@ -53,7 +58,21 @@ export async function shortened(whole: Screen, bench: Bench, clues: Clues): Prom
     return own! > 1 && own! < ALIKE * usual! && usual! < ALIKE * own!;
   };
   const isShown = brief && clues.failed.length > 0 && clues.failed.every(isAlike);
-  return isShown ? screenAgainst(brief, failure.seeds, bench, clues, excerpt) : whole;
+  return isShown ? screenAgainst(brief, failure.seeds, bench, clues, { excerpt }) : undefined;
+}
+
+async function onOpening(whole: Screen, bench: Bench, clues: Clues): Promise<Screen | undefined> {
+  const { observation: failure } = whole.base;
+  const { seeds } = failure;
+  const excerpt = openingOf(failure, clues);
+  const [brief] = excerpt ? await bench.observe([[]], seeds, { excerpt }) : [];
+  const isShown =
+    brief &&
+    showsFailure(brief, failure, clues) &&
+    clues.failed.every((i) => isMeasurable(clues.scenario.expect[i]!, brief.expectations[i]!));
+  if (!isShown) return undefined;
+  const rerun = screenAgainst(failure, seeds, bench, clues, { isCounted: true });
+  return inStages(screenAgainst(brief, seeds, bench, clues, { excerpt }), whole, rerun.score, clues);
 }
 
 /** The bad operations of a failure. Its bounds may count only some of them, such as those outside faults. */
@@ -72,17 +91,18 @@ function screenAgainst(
   seeds: readonly string[],
   bench: Bench,
   clues: Clues,
-  excerpt?: Excerpt,
+  options: Pick<Observing, 'excerpt' | 'isCounted'> = {},
 ): Screen {
   const score = scorerOf(failure, clues.failed, clues.isOfSafety);
   const base = score(failure);
   const misses = (LOSER.shareOfFailure * missesIn(failure, clues)) / seeds.length;
-  const race = { excerpt, stopsIfHopeless: { factor: LOSER.factor * seeds.length, misses } };
+  const race = { ...options, stopsIfHopeless: { factor: LOSER.factor * seeds.length, misses } };
   return {
     base,
     accepts: (changes) => bench.load(changes) !== undefined,
-    async score(variants, isRace) {
-      const all = await bench.observe(variants, seeds, isRace ? race : { excerpt });
+    async score(variants, extent) {
+      const isRace = extent === 'race';
+      const all = await bench.observe(variants, seeds, isRace ? race : options);
       return all.map((each) =>
         isRace && each?.reasons.some(({ kind }) => kind === 'stopped')
           ? { ...base, isMet: false, observation: each, isDropped: true }

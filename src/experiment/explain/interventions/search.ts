@@ -30,12 +30,12 @@ export interface Screen {
   /** The score of the unchanged scenario. */
   readonly base: Score;
   accepts(changes: readonly Override[]): boolean;
-  /** A variant has no score if its runs were lost or interrupted. In a race, runs may stop as soon as they have lost. */
-  score(
-    variants: readonly (readonly Override[])[],
-    isRace?: boolean,
-  ): Promise<readonly (Score | undefined)[]>;
+  /** A variant has no score if its runs were lost or interrupted. */
+  score(variants: readonly (readonly Override[])[], extent?: Extent): Promise<readonly (Score | undefined)[]>;
 }
+
+/** In a `race`, runs may stop as soon as they have lost. With `whole`, no variant is judged by the opening of its run. */
+type Extent = 'race' | 'whole' | undefined;
 
 interface Batch {
   readonly priorityMin: number;
@@ -54,7 +54,7 @@ export interface Search {
   /** Tries the next few variants. Returns `undefined` if there are none. */
   advance(batch: Batch): Promise<readonly Attempt[] | undefined>;
   /** Returns `undefined` if the moves are invalid, or their runs do not finish. */
-  attempt(moves: readonly Move[]): Promise<Attempt | undefined>;
+  attempt(moves: readonly Move[], extent?: Extent): Promise<Attempt | undefined>;
   /** Does work that tries different variants for each item. The order of `attempts` does not depend on which runs end first. */
   sideBySide<T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<readonly R[]>;
 }
@@ -62,7 +62,7 @@ export interface Search {
 const MOVES_MAX = 3;
 export const BATCH_SIZE = 4;
 /** The factor by which a number is first changed, and then changed further. */
-const GENEROUS = 4;
+export const GENEROUS = 4;
 /** The further factor for a setting that acts on the run, but has not helped yet. */
 const BEYOND_THRESHOLD = 25;
 /** A variant helps if it covers this share of the distance to a pass. */
@@ -83,7 +83,7 @@ interface Credit {
 const UNTRIED: Credit = { factor: 1, floor: 0 };
 
 /** A variant from which the search may go on. */
-interface Start extends Pick<Score, 'distance' | 'isHarmful'> {
+interface Start extends Pick<Score, 'distance' | 'isHarmful' | 'observation'> {
   readonly moves: readonly Move[];
   weight: number;
   /** The factor by which the next change enlarges a number. */
@@ -91,10 +91,16 @@ interface Start extends Pick<Score, 'distance' | 'isHarmful'> {
   readonly open: { readonly candidate: Candidate; priority: number }[];
 }
 
+interface Next {
+  readonly start: Start;
+  readonly candidate: Candidate;
+}
+
 export const settingsOf = (moves: readonly Move[]): readonly Override[] =>
   moves.flatMap(({ candidate, step }) => candidate.steps[step]!.settings);
 
-export const gainOf = ({ distance }: Score, base: Score): number => 1 - distance / base.distance || 0;
+export const gainOf = ({ distance }: Pick<Score, 'distance'>, base: Score): number =>
+  1 - distance / base.distance || 0;
 
 /** Whether a variant passes with a clear margin. */
 export const isClear = ({ isMet, isHarmful, tightness }: Score): boolean =>
@@ -113,25 +119,23 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
   const known = new Map<string, Attempt | undefined>();
   const attempts: Attempt[] = [];
   const credits = new Map<Candidate, Credit>();
-  const discredit = (candidate: Candidate, by: number) => {
-    const { factor, floor } = credits.get(candidate) ?? UNTRIED;
-    credits.set(candidate, { factor: by * Math.min(1, factor), floor });
-  };
+  /** The variant in which more of each candidate has changed nothing at all. */
+  const unreached = new Map<Candidate, Attempt>();
   const root = { ...screen.base, moves: [] };
   const starts = [startAt(root, 1, candidates, clues)];
-  const run = async (variants: readonly (readonly Move[])[], isRace = false) => {
-    const scores = await screen.score(variants.map(settingsOf), isRace);
+  const run = async (variants: readonly (readonly Move[])[], extent: Extent) => {
+    const scores = await screen.score(variants.map(settingsOf), extent);
     const found = variants.map((moves, i) => put(known, keyOf(moves), scores[i] && { ...scores[i], moves }));
     attempts.push(...found.filter((each) => each !== undefined));
     return found;
   };
-  const attempt: Search['attempt'] = async (moves) => {
+  const attempt: Search['attempt'] = async (moves, extent) => {
     if (known.has(keyOf(moves)) || !screen.accepts(settingsOf(moves))) return known.get(keyOf(moves));
-    return (await run([moves]))[0];
+    return (await run([moves], extent))[0];
   };
   /** A variant that contains a smaller passing one has nothing to add. */
-  const isRedundant = (moves: readonly Move[]) =>
-    known.has(keyOf(moves)) || attempts.some((each) => isClear(each) && isWithin(each.moves, moves));
+  const containsPass = (moves: readonly Move[]) =>
+    attempts.some((each) => isClear(each) && isWithin(each.moves, moves));
   return {
     candidates,
     screen,
@@ -145,17 +149,18 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
       while (batch.length < size) {
         const next = takeNext(starts, credits, priorityMin, isWanted);
         if (next === undefined) break;
+        if (containsPass(next.start.moves) || staysUnreached(next, unreached.get(next.candidate))) continue;
         const moves = extended(next.start.moves, next.candidate, screen, next.start.by);
-        if (moves === undefined || isRedundant(moves)) continue;
+        if (moves === undefined || known.has(keyOf(moves)) || containsPass(moves)) continue;
         known.set(keyOf(moves), undefined);
         decay(next.start, next.candidate);
-        discredit(next.candidate, DECAY.candidate);
+        discredit(credits, next.candidate, DECAY.candidate);
         batch.push({ ...next, moves });
       }
       if (batch.length === 0) return undefined;
       const found = await run(
         batch.map(({ moves }) => moves),
-        isRace,
+        isRace ? 'race' : undefined,
       );
       for (const [i, { start, candidate }] of batch.entries()) {
         const parent = known.get(keyOf(start.moves)) ?? root;
@@ -164,7 +169,9 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
         if (gain >= GAIN_MIN)
           credits.set(candidate, { factor: 1 + gain, floor: Math.min(PRESSED, 2 * gain) });
         else if (gain < GAIN_NOTICEABLE && !clues.isOfSafety && !relieves(candidate, parent))
-          discredit(candidate, DECAY.useless);
+          discredit(credits, candidate, DECAY.useless);
+        if (!clues.isOfSafety && addsCapacity(candidate) && isInert(found[i], parent))
+          unreached.set(candidate, parent);
         if (isClear(found[i])) continue;
         starts.push(
           ...(found[i].isDropped ? [] : startsAfter(found[i], parent, candidate, candidates, clues)),
@@ -174,6 +181,29 @@ export function createSearch(candidates: readonly Candidate[], clues: Clues, scr
       return found.filter((each) => each !== undefined);
     },
   };
+}
+
+function discredit(credits: Map<Candidate, Credit>, candidate: Candidate, by: number): void {
+  const { factor, floor } = credits.get(candidate) ?? UNTRIED;
+  credits.set(candidate, { factor: by * Math.min(1, factor), floor });
+}
+
+const isInert = (found: Score, parent: Score): boolean =>
+  found.observation.digest === parent.observation.digest;
+
+/** A smaller rise of a pressure is chance. */
+const PRESSURE_NOTICEABLE = 0.02;
+
+/** More of a capacity that `earlier` never reached is of no use to a variant that does no better, and puts no more pressure on it. */
+function staysUnreached({ start, candidate }: Next, earlier: Attempt | undefined): boolean {
+  if (earlier === undefined || gainOf(start, earlier) >= GAIN_MIN) return false;
+  const [before, now] = [earlier, start].map(({ observation }) => pressureOn(observation, candidate));
+  // Two limits of the same size may both seem unreached.
+  const mayBeHidden =
+    start.moves.length === 1 &&
+    start.moves[0]!.candidate !== candidate &&
+    start.observation.digest === earlier.observation.digest;
+  return !mayBeHidden && now! <= before! + PRESSURE_NOTICEABLE;
 }
 
 async function sortingAdded<T>(attempts: Attempt[], work: () => Promise<T>): Promise<T> {
@@ -226,6 +256,7 @@ function startAt(
     moves.some((move) => move.candidate === candidate) || canJoin(moves, candidate);
   return {
     moves,
+    observation,
     distance,
     isHarmful,
     weight,
@@ -249,7 +280,7 @@ function startsAfter(
   const isNew = found.moves.length > parent.moves.length;
   const appeal = last.factor.role === 'work' || found.isHarmful ? 0.4 : 1;
   return [
-    ...(gain >= GAIN_MIN || found.isMet
+    ...(gain >= GAIN_MIN || (found.isMet && !parent.isMet)
       ? [startAt(found, appeal * (0.3 * found.moves.length + Math.max(0, gain)), candidates, clues)]
       : []),
     ...(isRelief && movesPressure(parent, found)
@@ -285,11 +316,10 @@ function otherSizes(
     (found.isHarmful || (!found.isMet && gainOf(found, parent) < 0))
   )
     return [halfway()];
-  const isInert = found.observation.digest === parent.observation.digest;
   // The runs never reached this limit, so they will not reach a higher one either.
-  if (isInert && last.direction === 'more') return [];
+  if (isInert(found, parent) && last.direction === 'more') return [];
   // The best size may lie on either side of this one.
-  if (last.hasOptimum && !isInert) return [halfway(), startAt(found, 0.4, [last], clues)];
+  if (last.hasOptimum && !isInert(found, parent)) return [halfway(), startAt(found, 0.4, [last], clues)];
   const isPromising = found.moves.length > parent.moves.length && gainOf(found, parent) > -GAIN_NOTICEABLE;
   // A threshold, such as a timeout or a TTL, may not help at all until it is much larger or smaller.
   const isThreshold = last.factor.role === 'setting' && last.isStated;
@@ -341,7 +371,7 @@ function takeNext(
   credits: ReadonlyMap<Candidate, Credit>,
   priorityMin: number,
   isWanted: (candidate: Candidate) => boolean,
-) {
+): Next | undefined {
   // Combinations that lag behind the best one are dropped gradually. Single changes keep their turn.
   const wanted = starts.filter(({ moves }) => moves.every(({ candidate }) => isWanted(candidate)));
   const least = Math.min(...wanted.flatMap(({ distance, isHarmful }) => (isHarmful ? [] : distance)));

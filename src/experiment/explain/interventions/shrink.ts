@@ -4,6 +4,7 @@
  */
 
 import { findBoundary, ordinalRange, type Tested } from '../boundary-search.js';
+import { relievedBy } from './observation.js';
 import { compareCosts, type Score } from './score.js';
 import {
   type Attempt,
@@ -20,7 +21,7 @@ import {
 const UTILISATION_MAX = 0.9;
 
 /** A closed loop slows down with the system, so it can keep a resource of any size busy without overloading it. */
-const losesHeadroom = (before: Score, after: Score): boolean =>
+export const losesHeadroom = (before: Score, after: Score): boolean =>
   !after.observation.isClosedLoop &&
   after.observation.pressures.some(
     ({ group, resource, utilisation }) =>
@@ -38,11 +39,15 @@ function suffices(smaller: Attempt | undefined, generous: Attempt): smaller is A
 /** Takes back the moves that a variant does not need. */
 export async function withoutNeedless(
   passed: Attempt,
-  { attempt }: Search,
+  { attempt, attempts }: Search,
   isEnough = (smaller: Attempt): boolean => suffices(smaller, passed),
 ): Promise<Attempt> {
-  let best = passed;
-  for (const move of passed.moves) {
+  const isPart = ({ moves }: Attempt) =>
+    moves.length < passed.moves.length &&
+    moves.every((move) => passed.moves.some((own) => isSameMove(own, move)));
+  // A part that is known to be enough saves the runs of the other parts.
+  let best = attempts.find((each) => isPart(each) && isEnough(each)) ?? passed;
+  for (const move of best.moves) {
     const rest = best.moves.filter(({ candidate }) => candidate !== move.candidate);
     const smaller = rest.length === 0 ? undefined : await attempt(rest);
     if (smaller !== undefined && isEnough(smaller)) best = smaller;
@@ -81,6 +86,14 @@ export async function smallest(
   let best = generous;
   for (const { candidate, step } of generous.moves) {
     const others = best.moves.filter((move) => move.candidate !== candidate);
+    const test = async (own: number) => {
+      const moves = best.moves.map((move) =>
+        move.candidate === candidate ? { candidate, step: own } : move,
+      );
+      const smaller = await attempt(moves, generous.isMet ? 'whole' : undefined);
+      if (smaller !== undefined && isEnough(smaller)) best = smaller;
+      return smaller !== undefined && testedOf(smaller, best === smaller);
+    };
     const failures = attempts.flatMap((each) => {
       const [own, ...rest] = each.moves.filter((move) => !others.some((other) => isSameMove(other, move)));
       const isSmaller =
@@ -90,20 +103,28 @@ export async function smallest(
         own.step < step;
       return isSmaller && !each.isMet && !isEnough(each) ? [[own.step, testedOf(each, false)] as const] : [];
     });
-    await findBoundary(
-      ordinalRange(-1, step),
-      'smallest',
-      [[step, testedOf(best, true)], [-1, others.length === 0 && testedOf(screen.base, false)], ...failures],
-      async (own) => {
-        const smaller = await attempt(
-          best.moves.map((move) => (move.candidate === candidate ? { candidate, step: own } : move)),
-        );
-        if (smaller !== undefined && isEnough(smaller)) best = smaller;
-        return smaller !== undefined && testedOf(smaller, best === smaller);
-      },
-    );
+    const known: (readonly [number, Tested])[] = [
+      [step, testedOf(best, true)],
+      [-1, others.length === 0 && testedOf(screen.base, false)],
+      ...failures,
+    ];
+    const guess = relieves(candidate, screen.base) ? stepByLoad({ candidate, step }, best) : step;
+    if (guess < step && failures.every(([failed]) => failed < guess)) known.push([guess, await test(guess)]);
+    await findBoundary(ordinalRange(-1, step), 'smallest', known, test);
   }
   return best;
+}
+
+/** Queues are usually short below this utilisation. */
+const UTILISATION_LIKELY = 0.75;
+
+/** The smallest size at which the work of a generous variant would hardly wait. A metric is too flat at ample sizes to point there. */
+function stepByLoad({ candidate, step }: Move, { observation }: Attempt): number {
+  const { steps } = candidate;
+  const utilisation = Math.max(0, ...relievedBy(candidate, observation).map((each) => each.utilisation));
+  const needed = (steps[step]!.factor * utilisation) / UTILISATION_LIKELY;
+  const least = steps.findIndex(({ factor }) => factor >= needed);
+  return least < 0 ? step : least;
 }
 
 /** Shrinking runs one variant at a time, so the first two are shrunk side by side if they have no change in common. */

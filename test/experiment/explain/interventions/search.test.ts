@@ -1,8 +1,8 @@
 /** The search for remedies, with a screen that simulates nothing. */
 import { setImmediate } from 'node:timers/promises';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Candidate } from '../../../../src/experiment/explain/interventions/candidate.js';
-import { refutedLast } from '../../../../src/experiment/explain/interventions/remedies.js';
+import { nearSaturation, refutedLast } from '../../../../src/experiment/explain/interventions/remedies.js';
 import type { Score } from '../../../../src/experiment/explain/interventions/score.js';
 import {
   createSearch,
@@ -10,6 +10,7 @@ import {
   type Move,
   settingsOf,
 } from '../../../../src/experiment/explain/interventions/search.js';
+import { smallest, withoutNeedless } from '../../../../src/experiment/explain/interventions/shrink.js';
 import type { Override } from '../../../../src/scenario/settings.js';
 import { scenarioOf } from '../../collapse/designs.js';
 
@@ -87,4 +88,106 @@ test.each([
   const moves = extended([], limitOf('nodes', [2, 3, 4, 5, 6, 7, 8, 9]), { accepts }, 8);
   expect(moves && settingsOf(moves).map(({ value }) => value)).toEqual(sizes);
   expect(tried.size).toBeLessThanOrEqual(triesMax);
+});
+
+describe('a search makes no run whose result it can infer', () => {
+  const scoreOf = (pressures: object[], own: object = {}, digest = 'same') =>
+    ({
+      distance: 1,
+      tightness: 2,
+      observation: { pressures, expectations: [], missed: 0, digest },
+      ...own,
+    }) as unknown as Score;
+  const pressure = (resource: string, value: number, more: object = {}) => ({
+    group: 'api',
+    resource,
+    value,
+    utilisation: value,
+    isReached: true,
+    ...more,
+  });
+  const PASS = { isMet: true, distance: 0, tightness: 0.5 };
+
+  function searchOf(limits: readonly Candidate[], scoreFor: (sizes: Record<string, string>) => Score) {
+    const tried: string[] = [];
+    const score = async (variants: readonly (readonly Override[])[]) =>
+      variants.map((changes) => {
+        tried.push(changes.map(({ path, value }) => `${path}=${value}`).join());
+        return scoreFor(Object.fromEntries(changes.map(({ path, value }) => [path, value])));
+      });
+    const search = createSearch(
+      limits,
+      { scenario: scenarioOf('nodes: { api: { model: service } }'), failed: [], isOfSafety: false },
+      { base: scoreFor({}), accepts: () => true, score },
+    );
+    const exhaust = async () => {
+      while (await search.advance({ priorityMin: 0 }));
+      return tried;
+    };
+    return { search, tried, exhaust };
+  }
+
+  test.each([
+    [false, []],
+    [true, ['threads=4']],
+  ])('if work has waited for a limit that is little used: %s, it tries %j', async (isReached, tried) => {
+    const base = scoreOf([pressure('threads', 0.05, { isReached })]);
+    expect(await searchOf([limitOf('threads', [4])], () => base).exhaust()).toEqual(tried);
+  });
+
+  test.each([
+    ['nothing', ['threads=4']],
+    ['the run', ['threads=4', 'threads=16']],
+  ])('if a higher limit changes %s, it tries %j', async (what, tried) => {
+    const scoreFor = ({ threads }: Record<string, string>) =>
+      scoreOf([pressure('threads', 1)], {}, what === 'nothing' ? 'same' : `${threads}`);
+    expect(await searchOf([limitOf('threads', [4, 16])], scoreFor).exhaust()).toEqual(tried);
+  });
+
+  test('a limit that changed nothing is tried again once another change puts pressure on it', async () => {
+    const scoreFor = ({ threads, streams }: Record<string, string>) =>
+      scoreOf(
+        [pressure('threads', threads ? 0.1 : 0.9), pressure('streams', threads ? 0.9 : 0.3)],
+        threads && streams ? PASS : {},
+        `${threads}`,
+      );
+    const { search, exhaust } = searchOf([limitOf('threads', [4]), limitOf('streams', [4])], scoreFor);
+    await exhaust();
+    expect(search.attempts.filter(({ isMet }) => isMet)).toHaveLength(1);
+  });
+
+  test('a needless change is taken back without a run if the rest is known to pass', async () => {
+    const [needed, needless] = ['threads', 'streams'].map((name) => ({
+      candidate: limitOf(name, [4]),
+      step: 0,
+    }));
+    const { search, tried } = searchOf([], ({ threads }) => scoreOf([], threads ? PASS : {}));
+    await search.attempt([needed!]);
+    const both = await search.attempt([needed!, needless!]);
+    expect((await withoutNeedless(both!, search)).moves).toEqual([needed]);
+    expect(tried).toEqual(['threads=4', 'threads=4,streams=4']);
+  });
+
+  test.each([
+    [1, '1.5', 1],
+    [2.4, '2.5', 4],
+  ])(
+    'if %s times a capacity is needed, shrinking finds %s in at most %i runs',
+    async (needed, size, runsMax) => {
+      const candidate = limitOf('threads', [1.5, 2, 2.5, 3, 4]);
+      const { search, tried } = searchOf([candidate], ({ threads = '1' }) =>
+        scoreOf([pressure('threads', 1 / Number(threads))], Number(threads) > needed ? PASS : {}),
+      );
+      const generous = await search.attempt([{ candidate, step: 4 }]);
+      expect(settingsOf((await smallest(generous!, search)).moves)[0]!.value).toBe(size);
+      expect(tried.length - 1).toBeLessThanOrEqual(runsMax);
+    },
+  );
+
+  test('a capacity that leaves a resource saturated waits for one that does not', () => {
+    const moves = [{ candidate: limitOf('threads', [2]), step: 0 }];
+    const [busy, ample] = [0.97, 0.6].map((used) => ({ ...scoreOf([pressure('cores', used)], PASS), moves }));
+    expect(nearSaturation([busy!, ample!])).toEqual([busy]);
+    expect(nearSaturation([busy!, { ...busy! }])).toEqual([]);
+  });
 });
