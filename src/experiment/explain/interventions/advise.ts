@@ -307,7 +307,7 @@ const wasOpen = ({ text }: ExpectationResult, result: Result): boolean =>
     (each) => each.text === text && each.verdict === 'inconclusive' && !isAtRisk(each, result),
   );
 
-type Objection = Pick<Confirmation, 'shortfall' | 'remaining'>;
+type Objection = Pick<Confirmation, 'shortfall' | 'remaining' | 'isPutOff'>;
 
 /** Compares a change with the failure on fresh seeds, and then decides the file with it. */
 async function testFresh(
@@ -341,8 +341,13 @@ async function testFresh(
     : await bench.observe([[]], after.seeds, mayHarm ? {} : { wanted: untilFailed });
   if (before === undefined) return undefined;
   const seen = { before, after, verdict: after.verdict };
-  const isUndecided = (each: ExpectationResult) => isClose(each) || (hasFallback && isTooNarrow(each));
-  if (after.verdict === 'fail' || clues.failed.some((i) => isUndecided(after.expectations[i]!)))
+  if (
+    hasFallback &&
+    after.verdict !== 'fail' &&
+    clues.failed.some((i) => isTooNarrow(after.expectations[i]!))
+  )
+    return { ...seen, shortfall: 'unconfirmed', isPutOff: true };
+  if (after.verdict === 'fail' || clues.failed.some((i) => isClose(after.expectations[i]!)))
     return { ...seen, ...objectionTo({ ...after, followUp: {} }, result) };
   if (isNeedless(before, after, clues)) return { ...seen, shortfall: 'needless' };
   if (mayHarm && losesTooMany(before, after, clues.isOfSafety)) return { ...seen, shortfall: 'harms' };

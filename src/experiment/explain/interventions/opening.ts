@@ -15,7 +15,7 @@ import { usedBy } from '../../verdict/bounds/strain.js';
 import { CLEAR_FACTOR, GROWTH, RUN_OVERHEAD } from '../../verdict/constants.js';
 import type { Excerpt } from './excerpt.js';
 import type { Observation } from './observation.js';
-import type { Clues } from './priority.js';
+import { type Clues, hasOwnTrials } from './priority.js';
 import type { Score } from './score.js';
 import type { Screen } from './search.js';
 
@@ -36,7 +36,7 @@ export function openingOf(
   const isConstant =
     changesOf(scenario).length + regularWork(scenario).length + longestCycle(scenario) === 0 &&
     !mayResize(scenario) &&
-    !scenario.timing?.recurring;
+    !hasOwnTrials(scenario);
   const isClear =
     !isOfSafety && failed.length > 0 && failed.every((i) => usedBy(expectations[i]!) >= USED_MIN);
   const saves = events >= GROWTH * RUN_OVERHEAD && warmUp + length <= LENGTH_MAX * scenario.duration;
@@ -59,9 +59,11 @@ export const showsFailure = (opening: Observation, whole: Observation, { failed 
  * @param rerun scores variants on the whole run, after their opening
  */
 export function inStages(opening: Screen, whole: Screen, rerun: Screen['score'], { failed }: Clues): Screen {
-  const { expectations: missed } = opening.base.observation;
-  const mayPass = ({ isDropped, observation: { expectations } }: Score) =>
-    !isDropped && failed.every((i) => isNear(expectations[i]!, missed[i]!));
+  const { observation: failure } = opening.base;
+  // A change that takes time to adapt has all of its misses in the opening.
+  const mayPass = ({ isDropped, observation: { expectations, missed } }: Score) =>
+    !isDropped &&
+    (missed < failure.missed / 2 || failed.every((i) => isNear(expectations[i]!, failure.expectations[i]!)));
   return {
     ...opening,
     async score(variants, extent) {

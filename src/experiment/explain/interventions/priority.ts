@@ -57,6 +57,7 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
     clues.scenario.clients.some(({ name, arrivals }) => name === group && isScheduledBatch(arrivals));
   const subjects = clues.failed.map((i) => groupOf(clues.scenario.expect[i]!));
   const replaced = replacedIn(clues.scenario);
+  const isAllObserved = !hasOwnTrials(clues.scenario);
   const ownWeight = (group: string, kind: FailureKind): number => {
     if (kind === 'safety' || kind === 'cost') return 1;
     // A batch overloads its target too briefly to show as pressure.
@@ -89,7 +90,7 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
   return (candidate) => {
     const { factor, against, isStated, givesUp, weight } = candidate;
     const { group, resource, role } = factor;
-    if (raisesIdleLimit(candidate, observation)) return 0;
+    if (isAllObserved && raisesIdleLimit(candidate, observation)) return 0;
     const waited = waitedShare(candidate, clues, observation);
     const isReplaced = replaced.includes(factor.callee ?? group ?? '');
     if ((clues.faulted || isReplaced) && waited > 1 / ALIKE) return 1;
@@ -110,6 +111,10 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
       : Math.max(pressureOf(group, resource), 0.3 * general);
   };
 }
+
+/** Whether collapses or recurring faults are simulated apart from the run that is observed. */
+export const hasOwnTrials = ({ expect, timing }: Scenario): boolean =>
+  expect.some(isOfCollapse) || timing?.recurring !== undefined;
 
 /** Whether the candidate raises a limit that is far from its use, and has never held any work back. */
 function raisesIdleLimit(candidate: Candidate, observation: Observation): boolean {

@@ -64,10 +64,14 @@ export interface Confirmation {
   /** Absent if the change is a remedy. With `hunt`, `rare` and `harms`, it still removes the failure, and so proves a cause. */
   readonly shortfall?: Shortfall | undefined;
   readonly remaining?: Remaining | undefined;
+  /** Set if the test ended early, because the pass could only be narrow and there is a fallback. */
+  readonly isPutOff?: true;
 }
 
 interface Tested extends Confirmation {
   readonly moves: readonly Move[];
+  /** The largest size of the same change whose test was put off. */
+  readonly putOff?: readonly Move[] | undefined;
 }
 
 type Remaining = Pick<
@@ -267,6 +271,7 @@ async function testPassing(
       trials,
     );
     const waiting = new Set(sorted);
+    const { length: earlier } = tested;
     // Hunts use all threads for one variant.
     const shrunk = trials.isOfProperty ? [] : await smallestOfBest(sorted.slice(0, remediesMax), search);
     for (const attempt of refutedLast(sorted, tested)) {
@@ -285,8 +290,18 @@ async function testPassing(
       waiting.delete(attempt);
       hooks.tested(tested, [...waiting]);
     }
+    if (!tested.some(isRemedy)) tested.push(...(await testPutOff(tested.slice(earlier), trials)));
   }
   return tested.length > 0 ? tested : testUndecided(search, trials);
+}
+
+/** A narrow pass is better than none, so its test is completed if all fallbacks have been refuted. */
+async function testPutOff(refuted: readonly Tested[], trials: Trials): Promise<Tested[]> {
+  for (const moves of refuted.flatMap(({ putOff }) => (putOff ? [putOff] : []))) {
+    const confirmation = await trials.confirm(settingsOf(moves));
+    if (confirmation && isRemedy(confirmation)) return [{ ...confirmation, moves }];
+  }
+  return [];
 }
 
 /**
@@ -422,7 +437,8 @@ async function test(
     // Beyond the budget, only the largest size gets another test.
     if (i > 0 && hasLarger && trials.spent() >= OVERDRAFT) continue;
     const confirmation = await trials.confirm(settingsOf(moves), hasLarger || hasRival);
-    if (confirmation !== undefined) last = [{ ...confirmation, moves }];
+    if (confirmation !== undefined)
+      last = [{ ...confirmation, moves, putOff: confirmation.isPutOff ? moves : last[0]?.putOff }];
     const shortfall = confirmation?.shortfall;
     // The size was fitted to the time of the failure, so a slightly larger resource would only fill a little later.
     if (shortfall === 'postpones' && moves.every(({ candidate }) => addsCapacity(candidate))) {
