@@ -1,32 +1,33 @@
 /**
  * Whether ordinary questions get the right answer with default options, and how long a user waits. It needs an idle machine.
  *
- *     npm run bench -- questions [ROW ...] [--unit SECONDS]
+ *     npm run bench -- questions [--failing] [ROW ...] [--unit SECONDS]
  *
- * It prints a Markdown table, which README.md in this folder explains. `--unit` gives T in place of measuring it.
+ * It prints a Markdown table, which README.md in this folder explains. `--failing` selects the designs that fail.
+ * `--unit` gives T or L in place of measuring it.
  */
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import type { Result } from '../src/analysis/results/result.js';
-import { buildOf } from './beside/build.js';
+import { FAILING_ROWS } from './questions/failing.js';
 import { type Measured, measure } from './questions/measure.js';
-import { ROWS, type Row, WEB_STACK } from './questions/rows.js';
+import { ROWS, type Row } from './questions/rows.js';
+import { L, T, type Unit } from './questions/units.js';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const UNIT_COMMIT = 'b68507105';
 /** A command is stopped at this multiple of its target. */
 const STOP_FACTOR = 2;
 
-async function measureUnitMs(): Promise<number> {
-  const build = buildOf(UNIT_COMMIT, ROOT);
+/** `share` of the rows of a set should be right and within their targets. */
+const SETS = {
+  ordinary: { rows: ROWS, unit: T, share: 1 },
+  failing: { rows: FAILING_ROWS, unit: L, share: 0.9 },
+};
+
+async function medianOfThreeMs({ measureMs }: Unit): Promise<number> {
   const times: number[] = [];
-  for (let i = 0; i < 3; i++) {
-    const { endMs, result, error } = await measure(build, ['run', `${build}/../${WEB_STACK}`]);
-    if (error !== undefined || result === undefined)
-      throw new Error(`T cannot be measured: ${error ?? 'no result'}`);
-    times.push(endMs);
-  }
+  for (let i = 0; i < 3; i++) times.push(await measureMs(ROOT));
   return times.toSorted((a, b) => a - b)[1]!;
 }
 
@@ -42,15 +43,22 @@ function missedTargets(row: Row, { endMs, peakBytes, result }: Measured, unitMs:
 const yesUnless = (problems: readonly string[]) =>
   problems.length === 0 ? 'yes' : `no: ${problems.join('; ')}`;
 
-const { values, positionals } = parseArgs({ allowPositionals: true, options: { unit: { type: 'string' } } });
-const names = positionals.length > 0 ? positionals : Object.keys(ROWS);
-if (!names.every((name) => Object.hasOwn(ROWS, name)) || !(Number(values.unit ?? 1) > 0)) {
-  console.error(`usage: questions [ROW ...] [--unit SECONDS]\nrows: ${Object.keys(ROWS).join(', ')}`);
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { unit: { type: 'string' }, failing: { type: 'boolean' } },
+});
+const { rows, unit, share } = SETS[values.failing ? 'failing' : 'ordinary'];
+const names = positionals.length > 0 ? positionals : Object.keys(rows);
+if (!names.every((name) => Object.hasOwn(rows, name)) || !(Number(values.unit ?? 1) > 0)) {
+  console.error(
+    `usage: questions [--failing] [ROW ...] [--unit SECONDS]\nrows: ${Object.keys(rows).join(', ')}`,
+  );
   process.exit(64);
 }
 
-const unitMs = values.unit === undefined ? await measureUnitMs() : 1000 * Number(values.unit);
-const inUnit = (ms: number | undefined) => (ms === undefined ? '–' : `${(ms / unitMs).toFixed(2)} T`);
+const unitMs = values.unit === undefined ? await medianOfThreeMs(unit) : 1000 * Number(values.unit);
+const inUnit = (ms: number | undefined) =>
+  ms === undefined ? '–' : `${(ms / unitMs).toFixed(2)} ${unit.name}`;
 // A short run fills the code cache, as the first of the three runs does for T.
 await measure(`${ROOT}dist`, [
   'run',
@@ -61,13 +69,13 @@ await measure(`${ROOT}dist`, [
 ]);
 
 console.log(
-  `T is ${(unitMs / 1000).toFixed(1)} s, with Node.js ${process.versions.node} on ${availableParallelism()} cores.\n`,
+  `${unit.name} is ${(unitMs / 1000).toFixed(1)} s, with Node.js ${process.versions.node} on ${availableParallelism()} cores.\n`,
 );
 console.log('| question | right | answer | end | target | target met | operations | peak memory |');
 console.log('|---|---|--:|--:|--:|---|--:|--:|');
 const totals = { right: 0, onTarget: 0 };
 for (const name of names) {
-  const row = ROWS[name]!;
+  const row = rows[name]!;
   const { command, file = `bench/questions/${name}.yaml`, options = [], target } = row;
   const measured = await measure(
     `${ROOT}dist`,
@@ -84,7 +92,7 @@ for (const name of names) {
     yesUnless(problems),
     inUnit(answerMs),
     `${isStopped ? 'stopped at ' : ''}${inUnit(endMs)}`,
-    `${target} T`,
+    `${target} ${unit.name}`,
     yesUnless(missed),
     operations.toLocaleString('en-US'),
     `${Math.round(peakBytes / 1e6)} MB`,
@@ -92,5 +100,5 @@ for (const name of names) {
   console.log(`| ${cells.join(' | ')} |`);
 }
 console.log(
-  `\nRight answers: ${totals.right} of ${names.length}. Right and within the target: ${totals.onTarget}.`,
+  `\nRight answers: ${totals.right} of ${names.length}. Right and within the target: ${totals.onTarget}, and ${Math.ceil(share * names.length)} should be.`,
 );

@@ -48,6 +48,12 @@ export const remedy =
     );
   };
 
+export const anyRemedy: Check<Result> = ({ advice = [] }) => unless(advice.length > 0, 'no remedy');
+
+/** A search that was stopped has left the verdict, and perhaps its first remedy. */
+export const searchEnds: Check<Result> = ({ diagnosis }) =>
+  unless(diagnosis?.complete, 'the search does not end');
+
 /** A backlog still grows at the end, or nearly all operations fail after the fault. */
 export const noRecovery: Check<Result> = ({ steadiness, phases }) => {
   const errors = phases?.rows.find(({ source, statistic }) => source === 'client' && statistic === 'errors');

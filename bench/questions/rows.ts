@@ -36,12 +36,12 @@ interface Details {
 
 export interface Row extends Details {
   readonly command: keyof Results;
-  /** The elapsed time until the command ends, in the unit T. */
+  /** The elapsed time until the command ends, in the unit of its set. */
   readonly target: number;
   readonly problemsOf: Check<unknown>;
 }
 
-const row = <C extends keyof Results>(
+export const row = <C extends keyof Results>(
   command: C,
   target: number,
   checks: readonly Check<Results[C]>[],

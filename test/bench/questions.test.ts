@@ -1,6 +1,7 @@
 /** The benchmark of questions accepts each right answer, and refuses it if any one of its parts is wrong. */
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { FAILING_ROWS } from '../../bench/questions/failing.js';
 import { ROWS } from '../../bench/questions/rows.js';
 import { ROOT } from '../support/repository.js';
 
@@ -127,4 +128,19 @@ test('each scenario file has a row, and each row has a file', () => {
   const files = readdirSync(`${ROOT}/bench/questions`).filter((file) => file.endsWith('.yaml'));
   const named = Object.entries(ROWS).flatMap(([name, { file }]) => (file ? [] : `${name}.yaml`));
   expect(files.toSorted()).toEqual(named.toSorted());
+});
+
+test('each failing design has a row, and each of their rows has a file', () => {
+  const files = readdirSync(`${ROOT}/bench/questions/failing`).map(
+    (file) => `bench/questions/failing/${file}`,
+  );
+  const named = Object.values(FAILING_ROWS).map(({ file }) => file);
+  expect(files.toSorted()).toEqual(named.toSorted());
+});
+
+test('a failing design is wrong if it passes, if its search is cut off, or if it loses its remedy', () => {
+  const { problemsOf } = FAILING_ROWS['api-cpu']!;
+  const right = { ...FAIL, ...advice('api.params.cores', '3'), diagnosis: { complete: true } };
+  const changes = [{}, PASS, { diagnosis: { complete: false } }, { advice: [] }];
+  expect(changes.map((change) => problemsOf({ ...right, ...change }).length)).toEqual([0, 1, 1, 1]);
 });
