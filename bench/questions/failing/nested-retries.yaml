@@ -1,4 +1,4 @@
-question: Does the site recover after the database has been slow for ten seconds?
+question: Does the site stay available, and recover, if the database is slow for ten seconds?
 nodes:
   web:
     model: service
@@ -17,3 +17,4 @@ faults:
   - { at: 20s, for: 10s, slow: db, by: 3 }
 expect:
   - recovers(users) within 30s
+  - availability(users) > 99.9%
