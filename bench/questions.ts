@@ -1,9 +1,10 @@
 /**
  * Whether ordinary questions get the right answer with default options, and how long a user waits. It needs an idle machine.
  *
- *     npm run bench -- questions [ROW ...] [--unit SECONDS]
+ *     npm run bench -- questions [--failing] [ROW ...] [--unit SECONDS]
  *
  * It prints a Markdown table. README.md in this folder defines the unit L. `--unit` gives L in place of measuring it.
+ * `--failing` selects the designs that fail.
  */
 import { execFileSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
@@ -11,6 +12,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import type { Result } from '../src/analysis/results/result.js';
 import { median } from './measure.js';
+import { FAILING_ROWS } from './questions/failing.js';
 import { type Measured, measure } from './questions/measure.js';
 import { ROWS, type Row } from './questions/rows.js';
 
@@ -19,6 +21,9 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const UNIT_SECONDS = 20_000;
 /** A command is stopped at this multiple of its target. */
 const STOP_FACTOR = 2;
+
+/** `share` of the rows of a set should be right and within their targets. */
+const SETS = { ordinary: { rows: ROWS, share: 1 }, failing: { rows: FAILING_ROWS, share: 0.9 } };
 
 /** L is the elapsed time of a new process that runs the hand-written loop, as the median of three. */
 function measureUnitMs(): number {
@@ -44,10 +49,16 @@ function missedTargets(row: Row, { endMs, peakBytes, result }: Measured, unitMs:
 const yesUnless = (problems: readonly string[]) =>
   problems.length === 0 ? 'yes' : `no: ${problems.join('; ')}`;
 
-const { values, positionals } = parseArgs({ allowPositionals: true, options: { unit: { type: 'string' } } });
-const names = positionals.length > 0 ? positionals : Object.keys(ROWS);
-if (!names.every((name) => Object.hasOwn(ROWS, name)) || !(Number(values.unit ?? 1) > 0)) {
-  console.error(`usage: questions [ROW ...] [--unit SECONDS]\nrows: ${Object.keys(ROWS).join(', ')}`);
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { unit: { type: 'string' }, failing: { type: 'boolean' } },
+});
+const { rows, share } = SETS[values.failing ? 'failing' : 'ordinary'];
+const names = positionals.length > 0 ? positionals : Object.keys(rows);
+if (!names.every((name) => Object.hasOwn(rows, name)) || !(Number(values.unit ?? 1) > 0)) {
+  console.error(
+    `usage: questions [--failing] [ROW ...] [--unit SECONDS]\nrows: ${Object.keys(rows).join(', ')}`,
+  );
   process.exit(64);
 }
 
@@ -69,7 +80,7 @@ console.log('| question | right | answer | end | target | target met | operation
 console.log('|---|---|--:|--:|--:|---|--:|--:|');
 const totals = { right: 0, onTarget: 0 };
 for (const name of names) {
-  const row = ROWS[name]!;
+  const row = rows[name]!;
   const { command, file = `bench/questions/${name}.yaml`, options = [], target } = row;
   const measured = await measure(
     `${ROOT}dist`,
@@ -94,5 +105,5 @@ for (const name of names) {
   console.log(`| ${cells.join(' | ')} |`);
 }
 console.log(
-  `\nRight answers: ${totals.right} of ${names.length}. Right and within the target: ${totals.onTarget}.`,
+  `\nRight answers: ${totals.right} of ${names.length}. Right and within the target: ${totals.onTarget}, and ${Math.ceil(share * names.length)} should be.`,
 );

@@ -41,7 +41,7 @@ export interface Row extends Details {
   readonly problemsOf: Check<unknown>;
 }
 
-const row = <C extends keyof Results>(
+export const row = <C extends keyof Results>(
   command: C,
   target: number,
   checks: readonly Check<Results[C]>[],

@@ -15,6 +15,7 @@ import { ALL_TIME, type Grid } from './grid.js';
 import type { KeyUseRecorder } from './key-use.js';
 import { MeasureRecorder } from './measure.js';
 import { type OperationOptions, OperationRecorder } from './operations.js';
+import type { Scale } from './scale.js';
 import {
   groupOfNode,
   type Measure,
@@ -206,7 +207,7 @@ export class SeriesRecorder implements Timeline {
    * Returns the record up to now on a grid. The periods of faults are known only afterwards. If the run is to go on, call
    * it within {@link provisionally}.
    */
-  read(grid: Grid, faults: readonly RecordedEvent[] = []): TimeSeries {
+  read(grid: Grid, faults: readonly RecordedEvent[] = [], scale?: Scale): TimeSeries {
     for (const allowance of this.allowances.values()) allowance.flush();
     const memberOf = memberOn.bind(undefined, grid);
     const flows = [...[...this.clients.values()].flatMap((each) => each.flows()), ...this.flows.values()];
@@ -223,6 +224,7 @@ export class SeriesRecorder implements Timeline {
     }));
     return {
       grid,
+      ...(scale && { scale }),
       end: Math.min(this.clock.now, grid.duration),
       flows: flows.map((each) => withCells(each, grid)),
       resources: resources.filter(({ kind }) => kind !== 'unlisted'),

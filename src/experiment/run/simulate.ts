@@ -323,8 +323,7 @@ export class Run {
       reported = reportUnfinished(world, parts, scenario, faults);
     });
     const deployments = parts.control.records(grid);
-    const scale = scaleOf(scenario);
-    const timeSeries = { ...recorder.read(grid, faultEvents(faults)), ...(scale && { scale }) };
+    const timeSeries = recorder.read(grid, faultEvents(faults), scaleOf(scenario));
     const pods = reached.pods.map((read) => read(timeSeries));
     const pauses = pods.flatMap((each) => each.pauses ?? []);
     const deferred = recorder.deferred.read(timeSeries, period);
