@@ -30,6 +30,8 @@ const WIDE = 4;
 /** Fewer keys are not divided, because most of them would be hot. */
 const KEYS_MIN = 1000;
 
+export const FULL_SIZE: CellPlan = { factorMax: 1, kept: [], busy: [] };
+
 /** The sizes that a group can have in a cell. All counts leave out its coordinators. */
 export interface Division {
   readonly name: string;

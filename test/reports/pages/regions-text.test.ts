@@ -62,6 +62,7 @@ test('a sizing repeats the warnings about its answer, and not those about a reje
       unevaluated: [],
       trial: { scenario: {} },
       busiest: [],
+      metrics: {},
     };
     const tried = [
       { number: 1, evaluation: { verdict: 'fail', ...rest, warnings: ['rejected'] } },

@@ -14,7 +14,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import type { Models } from '../../../scenario/source.js';
 import { entriesOf } from '../../../scenario/timing.js';
 import { actionText, type Fault, faultText, isInstant, isPermanent } from '../../../sim/faults/index.js';
-import { scaledDown, scaleOf } from '../../run/cell.js';
+import { FULL_SIZE, scaledDown, scaleOf } from '../../run/cell.js';
 import { type CellError, type PlannedScenario, withPlan } from '../../run/run-plan.js';
 import { seedsOf } from '../../run/simulate.js';
 import { withSteadyLoad } from '../../run/steady-load.js';
@@ -127,7 +127,8 @@ function cellTrialOf(planned: PlannedScenario, state: State, models: Models): Pr
 
 /** The shortest times that the queues of the cell allow. */
 function wholeTimesOf(planned: PlannedScenario, cell: Trial): WholeTimes {
-  const [least, most] = [leastWarmUp(planned), timeFor(CELL.checkWarmUpMax, planned)];
+  const least = leastWarmUp(planned);
+  const most = timeFor(CELL.checkWarmUpMax, planned);
   const resources = resourcesIn(cell.evaluator.merged);
   const serviceOf = (resource: ResourceMetrics) => serviceTimeOf(resource, cell);
   const fillingOf = (all: readonly ResourceMetrics[]) =>
@@ -172,8 +173,6 @@ function* matchedTo(
     seedsOf(planned.seed, runs),
   );
 }
-
-export const FULL_SIZE = { factorMax: 1, kept: [], busy: [] } as const;
 
 /** A run that is idle until `from`, and then has the peak load. The load ends soon after the measured period. */
 function burstOf(

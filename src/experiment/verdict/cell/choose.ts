@@ -3,17 +3,14 @@
 import { factorOf, thinningOf } from '../../../analysis/record/scale.js';
 import { SECOND } from '../../../kernel/time.js';
 import type { Models } from '../../../scenario/source.js';
-import { divisionsOf, scaleOf } from '../../run/cell.js';
+import { divisionsOf, FULL_SIZE, scaleOf } from '../../run/cell.js';
 import { type CellPlan, type PlannedScenario, withPlan } from '../../run/run-plan.js';
 import { engineOf } from '../../run/simulate/engine.js';
 import { CELL, SEEDS } from '../constants.js';
 import { notice, type Procedure, type Purpose, trialOf } from '../trials.js';
-import { checkCell, FULL_SIZE } from './check.js';
+import { checkCell } from './check.js';
 import { firstCellOf, leastDurationOf, peakRateOf } from './first-cell.js';
 import { type Objection, strainIn } from './strain.js';
-
-/** A shorter wait is not announced. */
-const MINUTE = 60 * SECOND;
 
 type Timed = (planned: PlannedScenario) => Procedure<PlannedScenario>;
 
@@ -77,11 +74,11 @@ function largerCell(stated: PlannedScenario, cell: CellPlan, { group }: Objectio
 
 function* announced(stated: PlannedScenario, models: Models, why: string): Procedure<void> {
   const operations = (SEEDS.min * peakRateOf(stated) * leastDurationOf(stated)) / SECOND;
-  const time = operations * CELL.operationTime[engineOf(stated, models, {}).name];
-  if (time >= MINUTE)
+  const minutes = (operations * CELL.operationTime[engineOf(stated, models, {}).name]) / SECOND / 60;
+  if (minutes >= 1)
     yield* notice(
       stated,
       `simulating the full size, because ${why}`,
-      `A verdict will take roughly ${Number((time / MINUTE).toPrecision(1))} min on one core, or more`,
+      `A verdict will take roughly ${Number(minutes.toPrecision(1))} min on one core, or more`,
     );
 }

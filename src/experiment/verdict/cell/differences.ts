@@ -21,7 +21,8 @@ const QUANTILES = [0.5, 0.99];
 export const differencesIn = (cell: Trial, whole: Trial): readonly Difference[] =>
   cell.scenario.clients.flatMap(({ name }) => {
     const statsIn = ({ evaluator }: Trial) => statsOf(evaluator.merged, name, undefined, 'always');
-    const [ofCell, ofWhole] = [statsIn(cell), statsIn(whole)];
+    const ofCell = statsIn(cell);
+    const ofWhole = statsIn(whole);
     if (requestsOf(ofCell) * requestsOf(ofWhole) === 0) return [];
     return [
       failureDifference(name, ofCell, ofWhole),

@@ -15,7 +15,8 @@ export const luckyPlacements: Probe = {
   // biome-ignore lint/correctness/useYield: the floor has these seeds, unless the file, the command or the budget allows no more
   *run(found, inquiry) {
     const { measured } = found;
-    const [runs, runsNeeded] = [measured.evaluator.runs.length, seedsNeeded(measured)];
+    const runs = measured.evaluator.runs.length;
+    const runsNeeded = seedsNeeded(measured);
     if (inquiry.stopping?.isScreening || runs >= runsNeeded) return found;
     const reasons = [
       ...firmReasonsOf(found, inquiry),

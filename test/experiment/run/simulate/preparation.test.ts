@@ -18,7 +18,7 @@ ${more}`);
 
 test('faults and expectations cause no new pilot runs, but other keys do', () => {
   const plain = prepared(10);
-  expect(plain.facts.get('cache')).toMatchObject({ isWarm: true });
+  expect(plain.initial('cache', 0, '1')).toBeDefined();
   expect(prepared(10, 'faults: [ { at: 1s, crash: cache } ]\nexpect: [ p99(users) < 1s ]')).toBe(plain);
   expect(prepared(20)).not.toBe(plain);
 });
