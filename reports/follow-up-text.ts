@@ -56,7 +56,8 @@ export function cellText(periods: readonly (RunPeriod | undefined)[]): string | 
     largest('latencyError') < 0
       ? ''
       : `, which differs from short runs at full size by ${Math.ceil(100 * largest('latencyError'))} % in latency${points >= 0.001 ? ` and ${points} points in failures` : ''}`;
-  return `scaled up from a cell with 1/${Number(largest('factor').toPrecision(3))} of the load${check}`;
+  const isOne = new Set(periods.map((period) => period?.cell?.factor)).size === 1;
+  return `scaled up from ${isOne ? 'a cell with' : 'cells, the smallest with'} 1/${Number(largest('factor').toPrecision(3))} of the load${check}`;
 }
 
 export const rareText = (episode: TestedEpisode): string =>

@@ -12,7 +12,7 @@ import { firstFew } from '../../src/kernel/text.js';
 import { period } from '../charts/fault-bands.js';
 import { number, operationText, processName, quantity, seconds, seedsText } from '../charts/text.js';
 import { caveatText } from '../expectation-reason.js';
-import { periodText } from '../follow-up-text.js';
+import { cellText, periodText } from '../follow-up-text.js';
 import { reasonText } from '../reason-text.js';
 import { steadinessText } from '../steadiness-text.js';
 import { searchNote } from './advice.js';
@@ -78,6 +78,7 @@ export function composePage(data: ReportData, drawn: Drawn): ResultPage {
         ...(result.period && result.followUp?.belowFloor
           ? [['period', periodText(result.period, result.followUp)] as const]
           : []),
+        ...(result.period?.cell ? [['size', cellText([result.period])!] as const] : []),
         ['digest', result.digest],
         ...(result.engine
           ? [['engine', `${result.engine.name}, because ${result.engine.reason}`] as const]

@@ -44,7 +44,7 @@ const EXPERIMENT = ['run', 'predict', 'verdict', 'collapse', 'episodes', 'explai
 
 const OURS = '^(src|models|reports)/';
 const PROCEDURES =
-  '^src/experiment/verdict/((times|inputs|probes)/|(trials|sample|verdict|variants|study).ts)';
+  '^src/experiment/verdict/((times|cell|inputs|probes)/|(trials|sample|verdict|variants|study).ts)';
 const forbid = (name: string, from: Paths, to: Paths) => ({ name, from, to });
 const within = (folders: readonly string[]) => folders.map((folder) => `^${folder}(/|$)`);
 const MODEL_API = ['src/model/index.ts', 'models/(kit|clocks)', 'models/[^/]+/api.ts', 'models/$1'];

@@ -225,7 +225,8 @@ function resultOf(tracked: Tracked): Result {
     ...sizes.rows(),
     ...podRows(runs),
     ...failureRows(scenario, merged),
-    ...outageRows(scenario, runs),
+    // The gaps between the operations of a cell would look like outages.
+    ...(merged.scale ? [] : outageRows(scenario, runs)),
     ...ofMeasures,
     ...maximumRows(ofMeasures, metrics),
     ...costs,

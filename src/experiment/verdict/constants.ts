@@ -117,6 +117,10 @@ export const CELL = {
   /** A node whose true load is more than `thinningMax` times that in the cell must stay below this true utilisation. */
   thinningMax: 1.05,
   utilisationMax: 0.7,
+  /** Nor may its group have a queue of this length in the cell. */
+  backlog: 5,
+  /** A resource may get this multiple of the work that the cell predicts. */
+  workMax: 1.5,
   /** The least work in the period of such a peak. */
   peakOperations: 200,
   /** A check at full size measures this many operations, and at least this many jobs in a row on a node with keys. */

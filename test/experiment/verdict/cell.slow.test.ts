@@ -110,3 +110,33 @@ test('a bound that lies within the error of the cell is inconclusive', async () 
   expect([exact.verdict, near.verdict, far.verdict]).toEqual(['pass', 'pass', 'inconclusive']);
   expect(near.metric.ciHigh - exact.metric.ciHigh).toBeCloseTo(0.1 * exact.metric.value);
 });
+
+test('the shards of a rare scatter and gather keep their number', async () => {
+  const { scenario } = await load({
+    steps: ', { by chance: { 0.1%: [ call every shards ] } }',
+    groups: 'shards: { model: service, count: 100 }',
+  });
+  expect(firstCellOf(scenario).kept).toEqual(['shards']);
+});
+
+test('a backlog that would overflow a single queue is found', async () => {
+  const strainWith = async (rest) => {
+    const { scenario, models } = await load({
+      steps: ', { by chance: { 10%: [ publish jobs ] } }',
+      groups: `jobs: { model: queue, params: { consumers: worker, prefetch: unlimited, queueLimit: 10000, overflow: reject-publish } }
+  worker: { model: service, count: 40, params: { operations: [ wait 10ms ] } }`,
+      rest,
+    });
+    const planned = withPlan({ ...scenario, duration: 12e9 }, { cell: firstCellOf(scenario) });
+    return strainIn(runProcedureHere(trialOf(planned, models, ['1']), models));
+  };
+  expect(await strainWith('faults: [ { at: 3s, for: 4s, crash: worker } ]')).toMatchObject({ group: 'jobs' });
+  expect(await strainWith('')).toBeUndefined();
+});
+
+test('a database that is not busy allows a cell', async () => {
+  const groups = 'db: { model: database, params: { cores: 32, maxConnections: 5000, service: 1ms } }';
+  expect(await checked({ steps: ', { by chance: { 5%: [ call db.read ] } }', groups })).toHaveProperty(
+    'error',
+  );
+});

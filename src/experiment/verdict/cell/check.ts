@@ -23,7 +23,7 @@ import { operationsOf } from '../evaluator.js';
 import { leastWarmUp, memoryOf } from '../times/brief.js';
 import { isComplete, isMissed, type Procedure, type Trial, trialOf } from '../trials.js';
 import { type Difference, differencesIn, shiftsIn } from './differences.js';
-import { type Excesses, excessesOf } from './excess.js';
+import { type Excesses, excessesOf, extraWorkIn } from './excess.js';
 import { peakRateOf } from './first-cell.js';
 import { type Objection, strainIn } from './strain.js';
 
@@ -74,9 +74,15 @@ export function* checkCell(
     const largeIn = (trial: Trial) =>
       differencesIn(trial, whole).find(({ isLarge, amount }) => isLarge && (amount > 0 || !isOneSided));
     const compared =
-      !times.isSteady || largeIn(cell) ? ((yield* matchedTo(whole, planned, models)) ?? cell) : cell;
+      !times.isSteady || largeIn(cell) || extraWorkIn(cell, whole)
+        ? ((yield* matchedTo(whole, planned, models)) ?? cell)
+        : cell;
     const large = largeIn(compared);
-    if (large) return { why: `a cell misses the ${large.name}${during}` };
+    const by =
+      large && `${Math.ceil(100 * Math.abs(large.amount))} ${large.kind === 'latency' ? '%' : 'points'}`;
+    if (large) return { why: `a cell misses the ${large.name}${during} by ${by}` };
+    const extra = extraWorkIn(compared, whole);
+    if (extra) return { why: `${extra.group} gets more work for each operation than in a cell` };
     differences.push(...differencesIn(compared, whole));
     shifts.push(...shiftsIn(compared, whole));
   }

@@ -75,10 +75,9 @@ function largerCell(stated: PlannedScenario, cell: CellPlan, { group }: Objectio
 function* announced(stated: PlannedScenario, models: Models, why: string): Procedure<void> {
   const operations = (SEEDS.min * peakRateOf(stated) * leastDurationOf(stated)) / SECOND;
   const minutes = (operations * CELL.operationTime[engineOf(stated, models, {}).name]) / SECOND / 60;
-  if (minutes >= 1)
-    yield* notice(
-      stated,
-      `simulating the full size, because ${why}`,
-      `A verdict will take roughly ${Number(minutes.toPrecision(1))} min on one core, or more`,
-    );
+  yield* notice(
+    stated,
+    `simulating the full size, because ${why}`,
+    `A verdict will take roughly ${Number(Math.ceil(minutes).toPrecision(1))} min on one core, or more`,
+  );
 }

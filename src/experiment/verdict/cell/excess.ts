@@ -9,6 +9,7 @@ import { isSpreadEvenly } from '../../../scenario/even-load.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { scaledDown } from '../../run/cell.js';
 import { CELL } from '../constants.js';
+import { operationsOf } from '../evaluator.js';
 import type { Trial } from '../trials.js';
 
 /** By resource: how many times as busy its busiest node is in the whole system as the cell says. */
@@ -55,4 +56,17 @@ function imbalanceByKey(group: string, { nodes, clients }: Scenario): number {
   const { count = 1 } = nodes.find(({ name }) => name === group) ?? {};
   const shares = clients.map(({ keys }) => greatest(keyBands(keys)!, ({ each }) => each)!.each);
   return 1 + (count - 1) * Math.max(...shares);
+}
+
+/** A resource that gets much more work for each operation in the whole system, as it does if that work goes to all nodes. */
+export function extraWorkIn(cell: Trial, whole: Trial): ResourceMetrics | undefined {
+  const ofCell = resourcesIn(cell.evaluator.merged);
+  const ratio = operationsOf(whole.evaluator.merged) / operationsOf(cell.evaluator.merged);
+  return resourcesIn(whole.evaluator.merged).find(({ group, name, offered }) => {
+    const expected =
+      ratio * (ofCell.find((each) => each.group === group && each.name === name)?.offered ?? 0);
+    // The first requests of a short run also open connections.
+    const isStation = whole.evaluator.merged.stations.has(stationKey(group, name));
+    return isStation && offered > CELL.workMax * expected + CELL.peakOperations;
+  });
 }

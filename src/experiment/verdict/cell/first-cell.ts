@@ -3,17 +3,36 @@
 import { sumOf } from '../../../kernel/collect.js';
 import { type Instant, SECOND } from '../../../kernel/time.js';
 import { groupsOf, type Selector } from '../../../language/selectors/selector.js';
+import { forwards } from '../../../model/extensions.js';
+import { groupsInSteps, groupsNamed } from '../../../scenario/called-groups.js';
 import { boundedBy, isCorrectness } from '../../../scenario/expectations/bounded.js';
 import { type Expectation, isMetric, withoutWindow } from '../../../scenario/expectations/index.js';
+import { modelOf } from '../../../scenario/model-of.js';
+import { stepsOf } from '../../../scenario/node-group.js';
 import type { Scenario } from '../../../scenario/scenario.js';
-import { windowsOf } from '../../../scenario/timing.js';
+import { startsOf, windowsOf } from '../../../scenario/timing.js';
 import { isPermanent, selectorsOf } from '../../../sim/faults/index.js';
+import { allSteps, groupsCalled } from '../../../sim/steps/parts.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import { mayResize } from '../../run/constant-load.js';
 import { loadOf, rateOf } from '../../run/load.js';
 import type { CellPlan } from '../../run/run-plan.js';
 import { changesOf, regularWork } from '../../run/stated-changes.js';
 import { CELL, FLOOR, LENGTH } from '../constants.js';
+
+/** The faults that act alike on a node or a link of any system. The others start work, or pick single messages. */
+const OF_NODES_AND_LINKS = [
+  'crash',
+  'restart',
+  'outage',
+  'pause',
+  'slow',
+  'fail',
+  'partition',
+  'hold',
+  'delay',
+  'degrade',
+];
 
 /** The operations per second at the peak. */
 export function peakRateOf(scenario: Scenario): number {
@@ -44,7 +63,9 @@ export function firstCellOf(scenario: Scenario): CellPlan | string {
     ...faults.flatMap(({ action }) => selectorsOf(action)),
     ...network.links.flatMap(({ from, to }) => [from, to]),
   ];
-  const kept = [...new Set(selectors.flatMap((each) => singledOutBy(each, scenario)))];
+  const kept = [
+    ...new Set([...selectors.flatMap((each) => singledOutBy(each, scenario)), ...addressedInFull(scenario)]),
+  ];
   const rate = peakRateOf(scenario);
   const { peakAt } = loadOf(scenario)!;
   const factorMax = Math.min(
@@ -60,7 +81,7 @@ export function firstCellOf(scenario: Scenario): CellPlan | string {
 function obstacleIn(scenario: Scenario): string | undefined {
   const { expect, observe, clients, nodes, timing, keyClasses } = scenario;
   const exact = [...expect, ...observe].find((each) => !isOfSample(each));
-  if (exact !== undefined) return `${exact.text} needs every operation`;
+  if (exact !== undefined) return `${exact.text} cannot be read from a cell`;
   const irregular = clients.find((group) => !isDivisible(group));
   if (irregular !== undefined) return `the load of ${irregular.name} does not divide`;
   const particular = nodes.find(
@@ -72,7 +93,10 @@ function obstacleIn(scenario: Scenario): string | undefined {
   );
   if (particular !== undefined) return `${particular.name} runs a program, or lists single nodes`;
   if (mayResize(scenario) || nodes.some(({ lifecycle }) => lifecycle)) return 'a group changes its size';
-  if (timing!.plans.length + regularWork(scenario).length > 0) return 'scheduled work does not divide';
+  if (startsOf(timing!.plans).length + regularWork(scenario).length > 0)
+    return 'scheduled work does not divide';
+  const special = scenario.faults.find(({ action }) => !OF_NODES_AND_LINKS.includes(action.kind));
+  if (special !== undefined) return `the work of ${special.text} does not divide`;
   if (timing!.recurring) return 'the rates of the faults depend on the number of nodes';
   return keyClasses && 'the classes of keys do not divide';
 }
@@ -120,4 +144,20 @@ function singledOutBy(selector: Selector, scenario: Scenario): readonly string[]
       return named.length > 0 ? named : scenario.nodes.map(({ name }) => name);
     }
   }
+}
+
+/** The groups of which a request may call many nodes, or nodes that its caller chooses by their number. */
+function addressedInFull(scenario: Scenario): readonly string[] {
+  return scenario.nodes.flatMap((group) => {
+    const model = modelOf(scenario, group);
+    const callsOneNode =
+      forwards.of(model) !== undefined || model?.kind === 'cache' || model?.kind === 'queue';
+    const steps = stepsOf(group).flatMap(({ steps }) => [...allSteps(steps)]);
+    return [
+      ...groupsCalled(steps.filter(({ kind }) => kind === 'call every')),
+      ...Object.values(group.params).flatMap((each) =>
+        callsOneNode || groupsInSteps(each).length > 0 ? [] : groupsNamed(each),
+      ),
+    ];
+  });
 }

@@ -3,7 +3,13 @@
  * hide its queue, also if that lasts only for a moment of a long run.
  */
 
-import { type ResourceMetrics, resourcesIn, utilisationsOf } from '../../../analysis/metrics/resource.js';
+import type { Metrics } from '../../../analysis/metrics/metrics.js';
+import {
+  queueLengthsOf,
+  type ResourceMetrics,
+  resourcesIn,
+  utilisationsOf,
+} from '../../../analysis/metrics/resource.js';
 import { stationKey } from '../../../analysis/metrics/station.js';
 import { thinningOf } from '../../../analysis/record/scale.js';
 import { mean } from '../../../analysis/stats/interval.js';
@@ -35,21 +41,31 @@ export function strainIn(
     const { group, name } = resource;
     const excess = Math.max(1, excesses.get(stationKey(group, name)) ?? 1);
     const peak = isThinned(group, excess) ? excess * peakOf(resource, merged) : 0;
-    return peak > CELL.utilisationMax ? { group, name, peak } : [];
+    return peak > CELL.utilisationMax || (isThinned(group) && hasBacklog(resource, merged))
+      ? { group, name, peak }
+      : [];
   });
   const worst = greatest(strained, ({ peak }) => peak);
   return (
     worst && {
       group: worst.group,
-      why: `${worst.group} needs its true load on its ${worst.name}, and does not divide evenly`,
+      why: `${worst.group} needs its true load on its ${worst.name}, which no cell gives it`,
     }
   );
 }
 
 /** The highest utilisation at the true load, in any period that has enough work to measure it. */
-function peakOf(resource: ResourceMetrics, metrics: Trial['evaluator']['merged']): number {
+function peakOf(resource: ResourceMetrics, metrics: Metrics): number {
   const levels = utilisationsOf(resource, metrics);
   const width = Math.min(levels.length, Math.ceil((CELL.peakOperations * levels.length) / resource.offered));
   if (!(width > 0)) return 0;
   return Math.max(...numbersFrom(0, levels.length - width + 1).map((i) => mean(levels.slice(i, i + width))));
+}
+
+/** Whether work waits in a way that would reach a limit, or take time to drain, at the true load. */
+function hasBacklog(resource: ResourceMetrics, { step, runs, stations }: Metrics): boolean {
+  const { group, name, thinning = 1 } = resource;
+  const { queueLimit = Infinity } = stations.get(stationKey(group, name)) ?? resource;
+  const longest = Math.max(0, ...queueLengthsOf(resource, step)) / runs;
+  return longest >= CELL.backlog || thinning * longest > CELL.utilisationMax * queueLimit;
 }
