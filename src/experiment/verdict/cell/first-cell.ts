@@ -3,16 +3,12 @@
 import { sumOf } from '../../../kernel/collect.js';
 import { type Instant, SECOND } from '../../../kernel/time.js';
 import { groupsOf, type Selector } from '../../../language/selectors/selector.js';
-import { forwards } from '../../../model/extensions.js';
-import { groupsInSteps, groupsNamed } from '../../../scenario/called-groups.js';
 import { boundedBy, isCorrectness } from '../../../scenario/expectations/bounded.js';
 import { type Expectation, isMetric, withoutWindow } from '../../../scenario/expectations/index.js';
-import { modelOf } from '../../../scenario/model-of.js';
-import { stepsOf } from '../../../scenario/node-group.js';
+import { addressedInFull } from '../../../scenario/fan-out.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { startsOf, windowsOf } from '../../../scenario/timing.js';
 import { isPermanent, selectorsOf } from '../../../sim/faults/index.js';
-import { allSteps, groupsCalled } from '../../../sim/steps/parts.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import { mayResize } from '../../run/constant-load.js';
 import { loadOf, rateOf } from '../../run/load.js';
@@ -144,20 +140,4 @@ function singledOutBy(selector: Selector, scenario: Scenario): readonly string[]
       return named.length > 0 ? named : scenario.nodes.map(({ name }) => name);
     }
   }
-}
-
-/** The groups of which a request may call many nodes, or nodes that its caller chooses by their number. */
-function addressedInFull(scenario: Scenario): readonly string[] {
-  return scenario.nodes.flatMap((group) => {
-    const model = modelOf(scenario, group);
-    const callsOneNode =
-      forwards.of(model) !== undefined || model?.kind === 'cache' || model?.kind === 'queue';
-    const steps = stepsOf(group).flatMap(({ steps }) => [...allSteps(steps)]);
-    return [
-      ...groupsCalled(steps.filter(({ kind }) => kind === 'call every')),
-      ...Object.values(group.params).flatMap((each) =>
-        callsOneNode || groupsInSteps(each).length > 0 ? [] : groupsNamed(each),
-      ),
-    ];
-  });
 }

@@ -1,0 +1,23 @@
+/** Finds the node groups whose size decides how much work a request causes. */
+import { forwards } from '../model/extensions.js';
+import { allSteps, groupsCalled } from '../sim/steps/parts.js';
+import { groupsInSteps, groupsNamed } from './called-groups.js';
+import { modelOf } from './model-of.js';
+import { stepsOf } from './node-group.js';
+import type { Scenario } from './scenario.js';
+
+/** The groups of which a request may call many nodes, or nodes that its caller chooses by their number. */
+export function addressedInFull(scenario: Scenario): readonly string[] {
+  return scenario.nodes.flatMap((group) => {
+    const model = modelOf(scenario, group);
+    const callsOneNode =
+      forwards.of(model) !== undefined || model?.kind === 'cache' || model?.kind === 'queue';
+    const steps = stepsOf(group).flatMap(({ steps }) => [...allSteps(steps)]);
+    return [
+      ...groupsCalled(steps.filter(({ kind }) => kind === 'call every')),
+      ...Object.values(group.params).flatMap((each) =>
+        callsOneNode || groupsInSteps(each).length > 0 ? [] : groupsNamed(each),
+      ),
+    ];
+  });
+}
