@@ -33,7 +33,7 @@ const COMMANDS = {
 /** Real Redis, PostgreSQL, Chromium and Go. */
 const SERVERS = {
   'host/fleet': ['files'],
-  'host/page': ['browser', 'controls', 'open'],
+  'host/page': ['browser', 'open'],
   'host/postgres': ['hunt', 'scenarios', 'server'],
   'host/programs/wasi': ['go'],
   'models/caching/redis': ['clients', 'differential'],

@@ -151,6 +151,7 @@ const modelDescription = record('A model.', {
         isAmount: z.literal(true).optional(),
         never: z.string().optional(),
         onlyAfter: z.string().optional(),
+        countsFailures: z.literal(true).optional(),
         chart: z.string().optional(),
         isOfStage: z.literal(true).optional(),
         whenLost: z.strictObject({ items: z.string(), fate: z.string() }).optional(),

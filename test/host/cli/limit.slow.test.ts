@@ -62,7 +62,7 @@ test('M/M/1 sustains mu - ln(10) / t with p90 < t, and drains an overload as the
   expectFluidRecovery(found, 100, 3 * 0.11);
   expect(found.output).toMatch(/it recovers from a spike to twice the load/);
   const { files } = await renderLimit(found);
-  expect(files.get('charts/limit.svg')).toMatch(/(recovers within|drains in).*Utilisation.*at the limit/s);
+  expect(files.get('charts/limit.svg')).toMatch(/(recovers within|drains in).*Utilisation at 7\d\/s/s);
   expect(files.get('report.md')).toContain('**Busiest:**');
 });
 

@@ -92,7 +92,7 @@ test('a comparison names both sides and every metric', async () => {
   ])
     expect(text, part).toContain(part);
   expect(String(report.files.get('rows.csv')).split('\n')[0]).toBe(
-    'metric,of,operation,quantile,unit,a,b,difference,ciLow,ciHigh,verdict,a_missing,a_at_least_ms,a_succeeded,b_missing,b_at_least_ms,b_succeeded',
+    'metric,of,operation,quantile,unit,a,b,difference,ciLow,ciHigh,verdict,a_missing,a_at_least_ms,a_succeeded,a_isRough,b_missing,b_at_least_ms,b_succeeded,b_isRough',
   );
 });
 

@@ -24,19 +24,16 @@ describe('a token bucket', () => {
     expect(Math.abs(followUp!.heldUntil_s! - 100)).toBeLessThan(20);
   });
 
-  test('is inconclusive if it lasts longer than a run can, and its model declares no allowance', async () => {
-    const { verdict, reasons } = await decided(
+  test('fails by projection if it lasts longer than a run can', async () => {
+    const { verdict, followUp } = await decided(
       limited('limit: 20, burst: 400000, limitPer: tenant, algorithm: limit-req, undelayedBurst: unlimited'),
       {
         maxEvents: '30000',
       },
     );
-    expect(verdict).toBe('inconclusive');
-    const reached_s = expect.toSatisfy((time: number) => time > 16_000 && time < 24_000);
-    expect(reasons).toMatchObject([
-      { kind: 'guard' },
-      { kind: 'drift', resource: 'rate limit burst', limit: { reached_s } },
-    ]);
+    expect(verdict).toBe('fail');
+    // 400,000 tokens last for 20,000 s at an excess of 20 per second.
+    expect(Math.abs(followUp!.heldUntil_s! - 20_000)).toBeLessThan(4000);
   });
 
   test('passes if it lasts for more than 30 days', async () => {
