@@ -14,6 +14,7 @@ import type { Failing } from './explain/interventions/advise.js';
 import { theoryOf } from './predict/theory.js';
 import { continuing } from './run/earlier-runs.js';
 import type { FinishedRun, Point } from './run/job.js';
+import type { PlannedScenario } from './run/run-plan.js';
 import type { Runner } from './run/runs.js';
 import { isSameData } from './run/same-data.js';
 import { settingText } from './run/seeds.js';
@@ -282,8 +283,9 @@ async function runSeeds(
   const early = hasFixedRuns && seeds.length > SEEDS.min ? [] : seeds.slice(1, SEEDS.min);
   const ahead = runAhead(point, early, runner);
   // The last pilot run is often the run that the report shows, unless it leaves the faults or the expectations out.
-  const keep = (scenario: Scenario) => {
+  const keep = (scenario: PlannedScenario) => {
     if (
+      scenario.plan?.isComparison ||
       scenario.faults.length < Math.min(1, loaded.scenario.faults.length) ||
       scenario.expect.length < loaded.scenario.expect.length
     )

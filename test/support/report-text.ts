@@ -2,7 +2,7 @@
 import type { Report } from '../../reports/pages/index.js';
 
 const REPLACEMENTS: readonly (readonly [RegExp, string])[] = [
-  [/<(svg|style|script|title)[\s\S]*?<\/\1>/g, ''],
+  [/<(svg|style|script|template|title)[\s\S]*?<\/\1>/g, ''],
   [/<h[23][^>]*>|<details class="section"[^>]*><summary>/g, '\n## '],
   [/<b class="tag[^>]*>(.*?)<\/b>/g, '**$1**'],
   [/<a href="([^"]*)">(.*?)<\/a>/g, '[$2]($1)'],

@@ -16,6 +16,8 @@ export interface RunPlan {
   readonly isBrief?: true;
   /** Set once the size of a large system's runs has been chosen; see `cell.ts`. */
   readonly cell?: CellPlan;
+  /** Set if the run only compares a cell with the whole system. */
+  readonly isComparison?: true;
   /** Set if the warm-up contains the file's own measured period, because this run continues it. */
   readonly isLater?: true;
   /** Set if the periods at these paths have been shortened to `period`, so that a run reaches their work. */

@@ -188,7 +188,7 @@ function burstOf(
   length: Duration,
 ): PlannedScenario {
   const duration = from + lead + length;
-  const steady = withSteadyLoad(withPlan(planned, { earlier: undefined }), duration);
+  const steady = withSteadyLoad(withPlan(planned, { earlier: undefined, isComparison: true }), duration);
   const until = duration + leastWarmUp(planned);
   return {
     ...steady,

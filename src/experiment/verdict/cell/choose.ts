@@ -1,6 +1,7 @@
 /** Finds the smallest cell that can stand for a large system, or says why it runs at its full size. */
 
 import { factorOf, thinningOf } from '../../../analysis/record/scale.js';
+import { greatest } from '../../../kernel/collect.js';
 import { SECOND } from '../../../kernel/time.js';
 import type { Models } from '../../../scenario/source.js';
 import { divisionsOf, FULL_SIZE, scaleOf } from '../../run/cell.js';
@@ -55,7 +56,7 @@ function* tried(
 }
 
 /**
- * A group that lacks its true load gets it. After a difference without a known cause, the groups that lack it anyway get all their
+ * A group that lacks its true load gets it, unless growing the cell costs less. After a difference without a known cause, the groups that lack it anyway get all their
  * nodes back. Otherwise the cell grows. Returns `undefined` if no cell can help, or if it would save too little.
  */
 function largerCell(stated: PlannedScenario, cell: CellPlan, { group }: Objection): CellPlan | undefined {
@@ -65,10 +66,10 @@ function largerCell(stated: PlannedScenario, cell: CellPlan, { group }: Objectio
   if (group !== undefined && !divided.includes(group)) return undefined;
   const thinned = divided.filter((name) => thinningOf(scaleIn(cell), name) > CELL.factorMin);
   if (group === undefined && thinned.length > 0) return { factorMax, kept: [...kept, ...thinned], busy };
-  const larger =
-    group === undefined || busy.includes(group)
-      ? { factorMax: factorOf(scaleIn(cell)) / CELL.step, kept, busy }
-      : { factorMax, kept, busy: [...busy, group] };
+  const grown = { factorMax: factorOf(scaleIn(cell)) / CELL.step, kept, busy };
+  const exact =
+    group === undefined || busy.includes(group) ? [] : [{ factorMax, kept, busy: [...busy, group] }];
+  const larger = greatest([...exact, grown], (plan) => factorOf(scaleIn(plan)))!;
   return factorOf(scaleIn(larger)) >= CELL.factorMin ? larger : undefined;
 }
 
