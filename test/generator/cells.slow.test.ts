@@ -28,7 +28,8 @@ test.each(partOf([...Array(effort(12, SIZES.generator)).keys()]))('system %i run
   const [general, fastest] = ['general', 'auto'].map(
     (engine) => simulate(planned, models, { seed: '1', engine }).record,
   );
-  expect(scaleOf(planned).factor).toBe(FACTOR);
+  // The factor is lowered until it divides the widest group exactly, but not below four.
+  expect(scaleOf(planned).factor).toBeGreaterThanOrEqual(4);
   expect(general.violations).toEqual([]);
   expect(fastest.digest).toBe(general.digest);
 });
