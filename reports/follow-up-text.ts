@@ -41,6 +41,8 @@ export const periodText = (
     projected && `the ${projected.resource} of ${projected.group} tried as after ${roughly(projected.at_s)}`,
     faultTimes && `faults tried at ${formatCount(faultTimes, 'other time')}`,
     longerDay && `a day of ${timeText(longerDay.day_s)} tried`,
+    followUp.strained &&
+      `the whole system may do worse, because the cell spares ${followUp.strained} an overload`,
   ]
     .filter(Boolean)
     .join('; ');

@@ -5,6 +5,7 @@
 import {
   type AppliesWhen,
   type Context,
+  callsOneNode,
   choice,
   type DefaultRules,
   defaultRules,
@@ -47,6 +48,7 @@ export const beginsEmpty = (params: Readonly<Record<string, unknown>>, at: 'star
 
 /** The traits of all caches. `own` adds the rules for the parameters of one model. */
 export const cacheTraits = (own: DefaultRules = {}) => [
+  callsOneNode(true),
   readsStoredValues(hasPlainRatio),
   writesBehind(({ writePolicy }) => writePolicy === 'behind'),
   defaultRules({

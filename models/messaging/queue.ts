@@ -6,7 +6,7 @@
  * mirrors.
  */
 
-import { delivers, enqueues, type Model } from '../../src/model/index.js';
+import { callsOneNode, delivers, enqueues, type Model } from '../../src/model/index.js';
 import { leaderRoles, leaderSelectors } from '../kit/leaders.js';
 import { logHandlers } from '../kit/replicated-log.js';
 import { broker } from './contract.js';
@@ -65,6 +65,7 @@ export const queue: Model<Broker> = {
   traits: [
     queueDefaults,
     enqueues(true),
+    callsOneNode(true),
     delivers({ to: ['consumers', 'subscribers'], as: ({ f }) => (COMMANDS.includes(f) ? undefined : f) }),
     deliveryLimits,
     storageAllowance,

@@ -57,7 +57,7 @@ export const log: Model<Log> = {
     'compaction, compression, quotas, segments, reassignment of partitions and failures of the controller; ' +
     'batches are collected at the leader from all producers, not in each producer; producers learn of a new leader at once; ' +
     'the transaction coordinator never fails, and takes no time to store its state',
-  countMax: 100,
+  countMax: 1000,
   params,
   like: DEFAULTS_LIKE,
   checkParams,

@@ -149,7 +149,7 @@ export { nameService, rankByPlace, tiersByRank } from './places.js';
 export type { Balance, Callee, Connection, Policy } from './policy.js';
 export type { Call, Process } from './process.js';
 export { EPOCH_MS, type LoggedSql, type Socket, type SocketEvents } from './program.js';
-export { type Scaling, scalesWith, sharded } from './scaling.js';
+export { callsOneNode, type Scaling, scalesWith, sharded } from './scaling.js';
 export { startParam, takesFirstLeader } from './start.js';
 export { type Given, type ScopeGroup, structured } from './structured.js';
 export { type ReportedError, type ServerHost, tcpServer } from './tcp-server.js';

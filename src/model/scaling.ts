@@ -19,3 +19,9 @@ export const scalesWith = <const S extends object>(scales: Scaling, spec: S): S 
  * nodes hold no keys. A `scalable` model needs no declaration, and all other models keep their nodes.
  */
 export const sharded = defineTrait<{ readonly coordinators: number }>('sharded');
+
+/**
+ * Declares that each call to a group that a parameter names goes to one of its nodes, however many it has. A cell may then divide
+ * that group. A model that `forwards` needs no declaration.
+ */
+export const callsOneNode = defineTrait<true>('callsOneNode');

@@ -1,5 +1,8 @@
 /** Finds the node groups whose size decides how much work a request causes. */
+
 import { forwards } from '../model/extensions.js';
+import { callsOneNode } from '../model/scaling.js';
+import { keywordOf } from '../sim/steps/keywords.js';
 import { allSteps, groupsCalled } from '../sim/steps/parts.js';
 import { groupsInSteps, groupsNamed } from './called-groups.js';
 import { modelOf } from './model-of.js';
@@ -10,13 +13,12 @@ import type { Scenario } from './scenario.js';
 export function addressedInFull(scenario: Scenario): readonly string[] {
   return scenario.nodes.flatMap((group) => {
     const model = modelOf(scenario, group);
-    const callsOneNode =
-      forwards.of(model) !== undefined || model?.kind === 'cache' || model?.kind === 'queue';
+    const isNarrow = forwards.of(model) !== undefined || callsOneNode.of(model);
     const steps = stepsOf(group).flatMap(({ steps }) => [...allSteps(steps)]);
     return [
-      ...groupsCalled(steps.filter(({ kind }) => kind === 'call every')),
+      ...groupsCalled(steps.filter((step) => keywordOf(step).callsEveryNode)),
       ...Object.values(group.params).flatMap((each) =>
-        callsOneNode || groupsInSteps(each).length > 0 ? [] : groupsNamed(each),
+        isNarrow || groupsInSteps(each).length > 0 ? [] : groupsNamed(each),
       ),
     ];
   });

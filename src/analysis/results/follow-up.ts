@@ -37,6 +37,9 @@ export const followUp = record('What was tried beyond the measured period of the
     runs: count('The number of runs.'),
     operations: count('The measured operations of all runs.'),
   }).exactOptional(),
+  strained: text(
+    'A group that is overloaded at its true load, but not in the cell. The whole system may then do worse than the result.',
+  ).exactOptional(),
   extendedFrom_s: number(
     'The duration that was too short to decide an expectation, if the runs were lengthened.',
   ).exactOptional(),

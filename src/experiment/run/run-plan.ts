@@ -65,7 +65,11 @@ export interface CellError {
   readonly failures: number;
   /** The values of the bounded metrics in the cell and in the whole system, in the units of a result. */
   readonly shifts: readonly { readonly metric: string; readonly from: number; readonly to: number }[];
+  readonly excesses: Excesses;
 }
+
+/** By resource: how many times as busy its busiest node is in the whole system as the cell says. */
+export type Excesses = Readonly<Record<string, number>>;
 
 export interface EarlierRun {
   readonly seed: string;

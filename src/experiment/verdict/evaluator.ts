@@ -39,6 +39,7 @@ import { type Exceedance, exceedanceOf, findMaximum, findMeasured, findPooled } 
 import { expectationResultOf } from './bounds/result.js';
 import { overWholePeriods } from './bounds/schedules.js';
 import { ceilingOf, seedsWithin, shareOfFloor, workOf } from './budget.js';
+import { type Rejection, rejectionBy } from './cell/strain.js';
 import { FLOOR, RUN_OVERHEAD, SEEDS } from './constants.js';
 import { choicesIn, doubtAbout, growsWith, unlessDueToStart } from './hazards/index.js';
 import { isOpenByEpisode } from './open-by-episode.js';
@@ -82,6 +83,8 @@ export interface Evaluator extends Collector {
   readonly runs: readonly KeptRun[];
   readonly lost: readonly LostRun[];
   readonly merged: Metrics;
+  /** Set if a run has strained its cell. */
+  readonly rejection: Rejection | undefined;
   readonly steadiness: SteadinessTracker;
   /** The results of `expect`, in the scenario's order. */
   expectations(): readonly ExpectationResult[];
@@ -101,6 +104,7 @@ export function createEvaluator(scenario: PlannedScenario, options: EvaluatorOpt
   const evidence = withOutages(createEvidence(scenario, steadiness), scenario);
   const { runs, merged } = evidence;
   const lost: LostRun[] = [];
+  let rejection: Rejection | undefined;
   let checked = 0;
   let wanted = 1;
   let floor: number = FLOOR.seeds;
@@ -125,9 +129,15 @@ export function createEvaluator(scenario: PlannedScenario, options: EvaluatorOpt
     levels: evidence.levels,
     add(outcome) {
       if (outcome.kind === 'lost') lost.push(outcome);
-      else evidence.add(outcome.summary);
+      else {
+        rejection ??= rejectionBy(outcome.summary, scenario);
+        evidence.add(outcome.summary);
+      }
       statistics = undefined;
       if (runs.length === 1) floor = floorOf(scenario, runs[0]!, merged);
+    },
+    get rejection() {
+      return rejection;
     },
     get floor() {
       return floor;

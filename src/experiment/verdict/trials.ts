@@ -148,7 +148,7 @@ export interface Inquiry extends Question {
 /** The same procedure, which also reports each finished run. */
 export function* watched<T>(
   procedure: Procedure<T>,
-  onRun: (run: RunSummary, scenario: Scenario) => void,
+  onRun: (run: RunSummary, scenario: PlannedScenario) => void,
 ): Procedure<T> {
   for (let step = procedure.next(); ; step = procedure.next()) {
     if (step.done === true) return step.value;

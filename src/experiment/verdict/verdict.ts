@@ -15,6 +15,7 @@ import { timeSettings, withTimes } from '../run/other-times.js';
 import { withPlan } from '../run/run-plan.js';
 import type { RunSummary } from '../run/summary.js';
 import { addedWorkOf, ceilingOf } from './budget.js';
+import { rejectionBy } from './cell/strain.js';
 import { FLOOR } from './constants.js';
 import { operationsOf } from './evaluator.js';
 import type { InputChange } from './inputs/bench.js';
@@ -80,8 +81,27 @@ const PROBES = [
   luckyPlacements,
 ];
 
-/** Decides a scenario from the first runs of its measured period. */
+/** Decides a scenario from the first runs of its measured period. A pass needs a cell that none of its runs has strained. */
 export function* decide(question: Question, first: Trial): Procedure<Decision> {
+  let rejected = first.evaluator.rejection;
+  const decision = yield* watched(decideWithInputs(question, first), (run, scenario) => {
+    rejected ??= scenario.plan?.isComparison ? undefined : rejectionBy(run, scenario);
+  });
+  if (decision.verdict !== 'pass' || rejected === undefined) {
+    const strained = decision.shown.evaluator.rejection?.group;
+    return strained ? { ...decision, followUp: { ...decision.followUp, strained } } : decision;
+  }
+  const stated = hasOpenTimes(question.scenario) ? question.scenario : withTimes(first.scenario, {});
+  const larger = yield* chooseTimes(stated, question.models, question, rejected);
+  const inquiry = {
+    ...question,
+    isScreening: question.stopping?.isScreening === true,
+    workLeft: ceilingOf(larger),
+  };
+  return { ...(yield* decide(question, yield* repeated(first, larger, inquiry))), hasOtherResults: true };
+}
+
+function* decideWithInputs(question: Question, first: Trial): Procedure<Decision> {
   const runs: Pick<RunSummary, 'facts'>[] = [];
   const decision = yield* watched(decideAsSimulated(question, first), ({ facts }) => runs.push({ facts }));
   if (first.scenario.timing === undefined || question.isReplay || question.inputs === 'given')

@@ -19,6 +19,7 @@ export interface Crash extends OnNodes {
 
 export const crash = hitsNodes<Crash>({
   name: 'crash',
+  isScaleFree: true,
   about:
     'The processes of nodes are killed, and restart when the fault ends. Requests in progress get a connection reset, and new requests are refused. For a silent loss, such as a power failure, use `outage`.',
   example: 'crash: random(db)',

@@ -63,6 +63,7 @@ const preset = (label: string, link: Partial<Link>): FaultPreset<Degrade> => ({
 
 const ofNodes = hitsNodes<Degrade>({
   name: 'degrade',
+  isScaleFree: true,
   about:
     'Degrades the network links of these nodes. If `to` is set, only their links to the nodes in `to` are affected.',
   example: 'degrade: db/1, loss: 10%',

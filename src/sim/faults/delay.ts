@@ -16,6 +16,7 @@ export interface Delay extends OnNodes {
 
 export const delay = hitsNodes<Delay>({
   name: 'delay',
+  isScaleFree: true,
   about:
     'Nodes handle each message, timer and job completion after a delay, one at a time, which adds latency.',
   example: 'delay: db/1, by: 20ms',

@@ -26,6 +26,7 @@ export interface Fail extends OnNodes {
 
 export const fail = hitsNodes<Fail>({
   name: 'fail',
+  isScaleFree: true,
   about: 'Nodes reject a share of the requests that they receive, without executing them.',
   example: 'fail: payments, share: 20%',
   hits: 'Nodes that reject requests without executing them. Each attempt is rejected independently at random. Hunts generate this fault only if `kinds` lists it.',

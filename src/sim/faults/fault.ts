@@ -59,6 +59,8 @@ export interface FaultKeyword<A extends Action> extends Keyword {
   precedesStart?(action: A): boolean;
   /** Whether the affected nodes record the fault in the trace themselves. If so, the scheduler does not record it. */
   readonly isMarked?: true;
+  /** Whether it acts alike on a node or a link of a system of any size, so that a cell can have it. */
+  readonly isScaleFree?: true;
   readonly presets?: readonly FaultPreset<A>[];
 
   /** Starts the fault; `undefined` if no node matches at this instant. */

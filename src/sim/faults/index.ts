@@ -184,6 +184,9 @@ export function isInstant(action: FaultAction): boolean {
   return keyword.instant ?? keyword.isInstant?.(data) ?? false;
 }
 
+export const isScaleFree = (action: FaultAction): boolean =>
+  keywordOf(FAULTS, action)[0].isScaleFree === true;
+
 /** Starts a fault; `undefined` if no node matches at this instant. */
 export function inject(
   world: World,

@@ -17,6 +17,7 @@ export interface Outage extends OnNodes {
 
 export const outage = hitsNodes<Outage>({
   name: 'outage',
+  isScaleFree: true,
   about:
     'Nodes crash and are unreachable, as when a machine, a zone or a region loses power. Unlike after `crash`, their callers get no response at all, and their messages that are still on the way are lost. The nodes restart when the fault ends.',
   example: 'outage: zone(us-a)',

@@ -76,6 +76,7 @@ const cuts = <A extends Cut>(own: Own<A>): FaultKeyword<A> => ({
 
 export const partition = cuts<Partition>({
   name: 'partition',
+  isScaleFree: true,
   about: 'Messages between some nodes are lost.',
   example: 'partition: isolate(leader(db))',
   cuts: 'The shape of the partition. Messages between the separated nodes are lost. As with TCP, a request or a response is sent again after 0.2, 0.6, 1.4, 3 s and so on, while its caller waits.',
@@ -97,6 +98,7 @@ export const partition = cuts<Partition>({
 
 export const hold = cuts<Hold>({
   name: 'hold',
+  isScaleFree: true,
   about: 'Messages between some nodes are held back until the fault ends.',
   example: 'hold: one-way(db/1, db/2)',
   cuts: 'The shape of the partition. Messages between the separated nodes are delivered when the fault ends.',

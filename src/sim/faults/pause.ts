@@ -10,6 +10,7 @@ export interface Pause extends OnNodes {
 
 export const pause = hitsNodes<Pause>({
   name: 'pause',
+  isScaleFree: true,
   about: 'Nodes stop (freeze) and keep their state, as with SIGSTOP or a long garbage collection.',
   example: 'pause: leader(db)',
   hits: 'Nodes that stop, and resume with the same state when the fault ends.',

@@ -9,6 +9,7 @@ export interface Restart extends OnNodes {
 
 export const restart = hitsNodes<Restart>({
   name: 'restart',
+  isScaleFree: true,
   about: 'Nodes that are down start again.',
   example: 'restart: db',
   hits: 'Nodes that start again.',

@@ -18,6 +18,7 @@ const ROUND_FACTORS = [2, 10];
 
 export const slow = hitsNodes<Slow>({
   name: 'slow',
+  isScaleFree: true,
   about: 'Nodes become slower by a factor.',
   example: 'slow: db/1, by: 3',
   hits: 'Nodes that become slower.',

@@ -28,6 +28,7 @@ export const callEvery: StepKeyword<CallEvery> = {
     return callee && { kind: 'call every', ...callee };
   },
   callee: (step) => step,
+  callsEveryNode: true,
   print: (step) => ({ args: printCallee(step) }),
   demand: ({ group, f }, { operation }) => demand.call(group, { operation: f ?? operation, to: 'every' }),
   branches,

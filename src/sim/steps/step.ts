@@ -61,6 +61,8 @@ export interface StepKeyword<S extends Step> extends Keyword {
   mayEnd?(step: S): boolean;
   /** Whether it tests the result of the last call. */
   readonly testsResult?: true;
+  /** Whether it calls all nodes of its callee, which a cell must then keep. */
+  readonly callsEveryNode?: true;
   /** Set if only some nodes pass the step. It describes a period in which none did, such as `no leader started it`. */
   readonly whenNonePass?: string;
   /** Roles that the step gives to nodes with `ctx.track('role', …)`. Faults can select them, as in `leader(workers)`. */

@@ -53,7 +53,7 @@ function* checkValue(
     withPlan(variantAt(value).scenario, { cell: trial.scenario.plan!.cell });
   const check = yield* checkCell(plannedAt(number), models, chosen !== undefined);
   if ('why' in check) return check;
-  const strain = strainIn(trial, check.excesses);
+  const strain = strainIn(trial, check.error.excesses);
   if (strain || !check.isPessimistic) return strain ?? check;
   const moved = goal === 'smallest' ? number / CELL.answerTolerance : number * CELL.answerTolerance;
   const cheaper = range.whole

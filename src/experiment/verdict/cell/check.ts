@@ -23,13 +23,12 @@ import { operationsOf } from '../evaluator.js';
 import { leastWarmUp, memoryOf } from '../times/brief.js';
 import { isComplete, isMissed, type Procedure, type Trial, trialOf } from '../trials.js';
 import { type Difference, differencesIn, shiftsIn } from './differences.js';
-import { type Excesses, excessesOf, extraWorkIn } from './excess.js';
+import { excessesOf, extraWorkIn } from './excess.js';
 import { peakRateOf } from './first-cell.js';
 import { type Objection, strainIn } from './strain.js';
 
 export interface Check {
   readonly error: CellError;
-  readonly excesses: Excesses;
   /** Whether the cell is much worse than the whole system. Only a one-sided check accepts that. */
   readonly isPessimistic: boolean;
 }
@@ -55,7 +54,7 @@ export function* checkCell(
   isOneSided = false,
 ): Procedure<Check | Objection> {
   const differences: Difference[] = [];
-  const excesses = new Map<string, number>();
+  const excesses: Record<string, number> = {};
   const shifts: CellError['shifts'][number][] = [];
   for (const state of statesOf(planned)) {
     const cell = yield* cellTrialOf(planned, state, models);
@@ -67,8 +66,8 @@ export function* checkCell(
       .map(({ action }, i) => ` ${i === 0 ? 'with' : 'and'} ${actionText(action)}`)
       .join('');
     if (!isComplete(whole)) return { why: `a check of the whole system${during} was stopped` };
-    for (const [key, excess] of excessesOf(cell, whole))
-      excesses.set(key, Math.max(excess, excesses.get(key) ?? 0));
+    for (const [key, excess] of Object.entries(excessesOf(cell, whole)))
+      excesses[key] = Math.max(excess, excesses[key] ?? 0);
     const hot = strainIn(cell, excesses);
     if (hot) return hot;
     const largeIn = (trial: Trial) =>
@@ -89,8 +88,7 @@ export function* checkCell(
   const largest = (kind: Difference['kind']) =>
     Math.max(0, ...differences.flatMap((each) => (each.kind === kind ? Math.abs(each.amount) : [])));
   return {
-    error: { latency: largest('latency'), failures: largest('failures'), shifts },
-    excesses,
+    error: { latency: largest('latency'), failures: largest('failures'), shifts, excesses },
     isPessimistic: differences.some(({ isLarge }) => isLarge),
   };
 }

@@ -7,11 +7,11 @@ import type { Models } from '../../../scenario/source.js';
 import { divisionsOf, FULL_SIZE, scaleOf } from '../../run/cell.js';
 import { type CellPlan, type PlannedScenario, withPlan } from '../../run/run-plan.js';
 import { engineOf } from '../../run/simulate/engine.js';
-import { CELL, SEEDS } from '../constants.js';
-import { notice, type Procedure, type Purpose, trialOf } from '../trials.js';
+import { CELL, CLEAR_FACTOR, SEEDS } from '../constants.js';
+import { missesOf, notice, type Procedure, type Purpose, trialOf } from '../trials.js';
 import { checkCell } from './check.js';
 import { firstCellOf, leastDurationOf, peakRateOf } from './first-cell.js';
-import { type Objection, strainIn } from './strain.js';
+import { type Objection, type Rejection, strainIn } from './strain.js';
 
 type Timed = (planned: PlannedScenario) => Procedure<PlannedScenario>;
 
@@ -19,27 +19,27 @@ type Timed = (planned: PlannedScenario) => Procedure<PlannedScenario>;
  * Returns the scenario with its size and its times fixed.
  *
  * @param timed chooses the times
+ * @param rejected a cell that has turned out too small
  */
 export function* chooseCell(
   stated: PlannedScenario,
   models: Models,
   purpose: Purpose,
   timed: Timed,
+  rejected?: Rejection,
 ): Procedure<PlannedScenario> {
-  const isAllowed = stated.timing!.scaleDown >= CELL.factorMin;
-  let next = stated.plan?.cell ?? (isAllowed ? firstCellOf(stated) : '');
-  while (typeof next !== 'string' && next.factorMax > 1) {
-    const found: PlannedScenario | Objection = yield* tried(
-      withPlan(stated, { cell: next }),
-      models,
-      purpose,
-      timed,
-    );
+  const whole = () => timed(withPlan(stated, { cell: FULL_SIZE }));
+  if (stated.timing!.scaleDown < CELL.factorMin) return yield* whole();
+  let next = rejected
+    ? (largerCell(stated, rejected) ?? rejected)
+    : (stated.plan?.cell ?? firstCellOf(stated));
+  while (!('why' in next) && next.factorMax > 1) {
+    const found = yield* tried(withPlan(stated, { cell: next }), models, purpose, timed);
     if (!('why' in found)) return found;
-    next = largerCell(stated, next, found) ?? found.why;
+    next = largerCell(stated, { ...found, cell: next }) ?? found;
   }
-  if (typeof next === 'string' && next !== '') yield* announced(stated, models, next);
-  return yield* timed(withPlan(stated, { cell: FULL_SIZE }));
+  if ('why' in next) yield* announced(stated, models, next.why);
+  return yield* whole();
 }
 
 function* tried(
@@ -52,14 +52,16 @@ function* tried(
   const check = isCheckedLater || cell.error ? undefined : yield* checkCell(planned, models);
   if (check && 'why' in check) return check;
   const chosen = yield* timed(check ? withPlan(planned, { cell: { ...cell, error: check.error } }) : planned);
-  return strainIn(yield* trialOf(chosen, models, [chosen.seed]), check?.excesses) ?? chosen;
+  const pilot = yield* trialOf(chosen, models, [chosen.seed]);
+  // More load would not repair a clear failure.
+  return missesOf(pilot).size > CLEAR_FACTOR - 1 ? chosen : (strainIn(pilot) ?? chosen);
 }
 
 /**
  * A group that lacks its true load gets it, unless growing the cell costs less. After a difference without a known cause, the groups that lack it anyway get all their
  * nodes back. Otherwise the cell grows. Returns `undefined` if no cell can help, or if it would save too little.
  */
-function largerCell(stated: PlannedScenario, cell: CellPlan, { group }: Objection): CellPlan | undefined {
+function largerCell(stated: PlannedScenario, { cell, group }: Rejection): CellPlan | undefined {
   const { factorMax, kept, busy } = cell;
   const scaleIn = (plan: CellPlan) => scaleOf(withPlan(stated, { cell: plan }));
   const divided = divisionsOf(stated, kept).map(({ name }) => name);

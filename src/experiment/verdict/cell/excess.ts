@@ -8,12 +8,10 @@ import { keyBands } from '../../../language/keys/index.js';
 import { isSpreadEvenly } from '../../../scenario/even-load.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { scaledDown } from '../../run/cell.js';
+import type { Excesses } from '../../run/run-plan.js';
 import { CELL } from '../constants.js';
 import { operationsOf } from '../evaluator.js';
 import type { Trial } from '../trials.js';
-
-/** By resource: how many times as busy its busiest node is in the whole system as the cell says. */
-export type Excesses = ReadonlyMap<string, number>;
 
 /**
  * A short run proves a node to be busier than the others only if the difference is large. The distribution of the keys shows a
@@ -25,7 +23,7 @@ export function excessesOf(cell: Trial, whole: Trial): Excesses {
   const { scenario } = cell;
   const keyOf = ({ group, name }: ResourceMetrics) => stationKey(group, name);
   const ofCell = new Map(resourcesIn(cell.evaluator.merged).map((each) => [keyOf(each), each]));
-  return new Map(
+  return Object.fromEntries(
     resourcesIn(whole.evaluator.merged).flatMap((resource) => {
       const { group, busiest, time } = resource;
       const other = ofCell.get(keyOf(resource));

@@ -8,27 +8,14 @@ import { type Expectation, isMetric, withoutWindow } from '../../../scenario/exp
 import { addressedInFull } from '../../../scenario/fan-out.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { startsOf, windowsOf } from '../../../scenario/timing.js';
-import { isPermanent, selectorsOf } from '../../../sim/faults/index.js';
+import { isPermanent, isScaleFree, selectorsOf } from '../../../sim/faults/index.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import { mayResize } from '../../run/constant-load.js';
 import { loadOf, rateOf } from '../../run/load.js';
 import type { CellPlan } from '../../run/run-plan.js';
 import { changesOf, regularWork } from '../../run/stated-changes.js';
 import { CELL, FLOOR, LENGTH } from '../constants.js';
-
-/** The faults that act alike on a node or a link of any system. The others start work, or pick single messages. */
-const OF_NODES_AND_LINKS = [
-  'crash',
-  'restart',
-  'outage',
-  'pause',
-  'slow',
-  'fail',
-  'partition',
-  'hold',
-  'delay',
-  'degrade',
-];
+import type { Objection } from './strain.js';
 
 /** The operations per second at the peak. */
 export function peakRateOf(scenario: Scenario): number {
@@ -50,10 +37,10 @@ export function isLargeSystem(scenario: Scenario): boolean {
   return rate >= CELL.rateMin && rate * leastDurationOf(scenario) >= FLOOR.operations * SECOND;
 }
 
-/** The smallest cell, or else a clause that says what does not divide. */
-export function firstCellOf(scenario: Scenario): CellPlan | string {
+/** The smallest cell, or else what does not divide. */
+export function firstCellOf(scenario: Scenario): CellPlan | Objection {
   const obstacle = obstacleIn(scenario);
-  if (obstacle !== undefined) return obstacle;
+  if (obstacle !== undefined) return { why: obstacle };
   const { faults, network, clients, timing } = scenario;
   const selectors = [
     ...faults.flatMap(({ action }) => selectorsOf(action)),
@@ -70,7 +57,8 @@ export function firstCellOf(scenario: Scenario): CellPlan | string {
     ...clients.map(({ arrivals }) => (rateOf(arrivals, peakAt) || Infinity) / CELL.groupRate),
     ...windowsOf(scenario).map((window) => (rate * window) / SECOND / CELL.windowOperations),
   );
-  if (factorMax < CELL.factorMin) return 'a client group or a time window would get too few operations';
+  if (factorMax < CELL.factorMin)
+    return { why: 'a client group or a time window would get too few operations' };
   return { factorMax, kept, busy: [] };
 }
 
@@ -91,7 +79,7 @@ function obstacleIn(scenario: Scenario): string | undefined {
   if (mayResize(scenario) || nodes.some(({ lifecycle }) => lifecycle)) return 'a group changes its size';
   if (startsOf(timing!.plans).length + regularWork(scenario).length > 0)
     return 'scheduled work does not divide';
-  const special = scenario.faults.find(({ action }) => !OF_NODES_AND_LINKS.includes(action.kind));
+  const special = scenario.faults.find(({ action }) => !isScaleFree(action));
   if (special !== undefined) return `the work of ${special.text} does not divide`;
   if (timing!.recurring) return 'the rates of the faults depend on the number of nodes';
   return keyClasses && 'the classes of keys do not divide';

@@ -15,9 +15,10 @@ import { thinningOf } from '../../../analysis/record/scale.js';
 import { mean } from '../../../analysis/stats/interval.js';
 import { greatest, numbersFrom } from '../../../kernel/collect.js';
 import { scaleOf } from '../../run/cell.js';
-import { CELL } from '../constants.js';
+import type { CellPlan, Excesses, PlannedScenario } from '../../run/run-plan.js';
+import type { RunSummary } from '../../run/summary.js';
+import { CELL, GROWTH } from '../constants.js';
 import type { Trial } from '../trials.js';
-import type { Excesses } from './excess.js';
 
 /** Why a cell cannot stand for the whole system. */
 export interface Objection {
@@ -27,21 +28,37 @@ export interface Objection {
   readonly group?: string;
 }
 
-export function strainIn(
-  { scenario, evaluator }: Trial,
-  excesses: Excesses = new Map(),
+/** A cell that cannot stand for the whole system. */
+export interface Rejection extends Objection {
+  readonly cell: CellPlan;
+}
+
+export const strainIn = ({ scenario, evaluator }: Trial, excesses?: Excesses): Objection | undefined =>
+  strainOf(scenario, { metrics: evaluator.merged, pods: evaluator.runs[0]?.pods }, 0, excesses);
+
+/** A verdict has many runs, so a peak in one of them counts only if chance does not explain it. */
+export function rejectionBy(run: RunSummary, scenario: PlannedScenario): Rejection | undefined {
+  const objection = scaleOf(scenario) && strainOf(scenario, run, CELL.errors);
+  return objection && { ...objection, cell: scenario.plan!.cell! };
+}
+
+/** @param errors the standard errors by which a peak must exceed the limit */
+function strainOf(
+  scenario: PlannedScenario,
+  { metrics, pods }: { readonly metrics: Metrics; readonly pods?: RunSummary['pods'] },
+  errors: number,
+  excesses: Excesses = scenario.plan?.cell?.error?.excesses ?? {},
 ): Objection | undefined {
-  const { merged, runs } = evaluator;
   const scale = scaleOf(scenario);
   const isThinned = (group: string, excess = 1) => excess * thinningOf(scale, group) > CELL.thinningMax;
   // Memory fills, and is collected, at the pace of the load.
-  const pod = runs[0]?.pods?.find(({ group }) => isThinned(group));
+  const pod = pods?.find(({ group }) => isThinned(group));
   if (pod) return { group: pod.group, why: `the memory of ${pod.group} needs its true load` };
-  const strained = resourcesIn(merged).flatMap((resource) => {
+  const strained = resourcesIn(metrics).flatMap((resource) => {
     const { group, name } = resource;
-    const excess = Math.max(1, excesses.get(stationKey(group, name)) ?? 1);
-    const peak = isThinned(group, excess) ? excess * peakOf(resource, merged) : 0;
-    return peak > CELL.utilisationMax || (isThinned(group) && hasBacklog(resource, merged))
+    const excess = Math.max(1, excesses[stationKey(group, name)] ?? 1);
+    const peak = isThinned(group, excess) ? excess * peakOf(resource, metrics, errors) : 0;
+    return peak > CELL.utilisationMax || (isThinned(group) && hasBacklog(resource, metrics))
       ? { group, name, peak }
       : [];
   });
@@ -55,11 +72,19 @@ export function strainIn(
 }
 
 /** The highest utilisation at the true load, in any period that has enough work to measure it. */
-function peakOf(resource: ResourceMetrics, metrics: Metrics): number {
+function peakOf(resource: ResourceMetrics, metrics: Metrics, errors: number): number {
   const levels = utilisationsOf(resource, metrics);
-  const width = Math.min(levels.length, Math.ceil((CELL.peakOperations * levels.length) / resource.offered));
-  if (!(width > 0)) return 0;
-  return Math.max(...numbersFrom(0, levels.length - width + 1).map((i) => mean(levels.slice(i, i + width))));
+  const jobs = resource.offered / levels.length;
+  let peak = 0;
+  for (let width = Math.ceil(CELL.peakOperations / jobs); width > 0; width *= GROWTH) {
+    const own = Math.min(width, levels.length);
+    const means = numbersFrom(0, levels.length - own + 1).map((i) => mean(levels.slice(i, i + own)));
+    // Both the arrivals and their service times vary.
+    const error = Math.sqrt(2 / Math.max(own * jobs, CELL.peakOperations));
+    peak = Math.max(peak, (1 - errors * error) * Math.max(...means));
+    if (own === levels.length) break;
+  }
+  return peak;
 }
 
 /** Whether work waits in a way that would reach a limit, or take time to drain, at the true load. */

@@ -101,12 +101,22 @@ function* checkPass(near: readonly NearFact[], bench: Bench, question: Question)
   const all = near.map(({ fact }) => fact);
   const seen = near.flatMap(({ fact, isUsedElsewhere }) => (isUsedElsewhere ? [] : fact));
   const areHarmless = seen.length > 0 && (yield* compare(bench, seen.map(endOf))).isHarmless;
+  const unseen = all.filter((fact) => !seen.includes(fact));
+  const together = all
+    .filter((each) => unseen.some((fact) => fact === each || occupies(each, fact)))
+    .map(endOf);
+  // One verdict can clear all facts that the few runs of a comparison do not use.
+  const areWithstood =
+    unseen.length > 1 &&
+    (yield* compare(bench, together)).isHarmless &&
+    passes(yield* objectionsTo(bench, together));
+  const settled = [...(areHarmless ? seen : []), ...(areWithstood ? unseen : [])];
   const asked: Asked[] = [];
-  const withstood: FactValue[] = [];
+  const withstood: FactValue[] = areWithstood ? unseen.map(endOf) : [];
   // An unlimited capacity hides what a longer time would cost it, so it is tested after such times, and with those that hold.
   const isOccupied = (fact: UnstatedFact) => Number(all.some((each) => occupies(each, fact)));
   for (const fact of all.toSorted((a, b) => isOccupied(a) - isOccupied(b))) {
-    if (asked.length === INPUTS.questionsMax || (areHarmless && seen.includes(fact))) continue;
+    if (asked.length === INPUTS.questionsMax || settled.includes(fact)) continue;
     const times = all.filter((each) => occupies(each, fact) && !asked.some((own) => own.fact === each));
     const values = [fact, ...times].map(endOf);
     const few = yield* compare(bench, values);
@@ -116,8 +126,8 @@ function* checkPass(near: readonly NearFact[], bench: Bench, question: Question)
     if (passes(objections)) withstood.push(endOf(fact));
     else asked.push({ fact, objections, turn: yield* turnOf(fact, ends, times.map(endOf), bench, question) });
   }
-  const together = yield* withJointTurns(asked, bench);
-  return { questions: together.map((each) => questionOf(each, bench.scenario)), withstood };
+  const joint = yield* withJointTurns(asked, bench);
+  return { questions: joint.map((each) => questionOf(each, bench.scenario)), withstood };
 }
 
 /** Each turning point uses up the whole margin, so several of them move back until the scenario passes with all. */

@@ -42,6 +42,7 @@ import {
 import { shareOfFloor } from '../budget.js';
 import { chooseCell } from '../cell/choose.js';
 import { isLargeSystem } from '../cell/first-cell.js';
+import type { Rejection } from '../cell/strain.js';
 import { BEGINNING, CLEAR_FACTOR, FLOOR, GROWTH, LEAD, LENGTH, SEEDS } from '../constants.js';
 import { operationsOf } from '../evaluator.js';
 import { inexactStartsIn } from '../hazards/index.js';
@@ -89,23 +90,30 @@ export const withPeriod = (scenario: Scenario, period: RunPeriod | undefined): S
 export const hasOpenSize = (scenario: PlannedScenario): boolean =>
   (scenario.plan?.cell ? hasOpenTimes(scenario) : !scenario.plan?.isBrief) && isLargeSystem(scenario);
 
-/** Returns the scenario with its size and all its times fixed. Brief runs at full size come before a cell, except in a search. */
+/**
+ * Returns the scenario with its size and all its times fixed. Brief runs at full size come before a cell, except in a search.
+ *
+ * @param rejected a cell that has turned out too small
+ */
 export function* chooseTimes(
   stated: PlannedScenario,
   models: Models,
   purpose: Purpose = {},
+  rejected?: Rejection,
 ): Procedure<PlannedScenario> {
   const mayBeBrief =
     hasOpenTimes(stated) && !stated.timing!.recurring && startOfChanges(stated) === undefined;
   const brief = () => briefPeriod(withPlan(stated, { cell: undefined }), models);
   const isSearch = purpose.isCheckedLater === true && hasOpenSize(stated);
-  const found = mayBeBrief && !isSearch && !scaleOf(stated) ? yield* brief() : undefined;
+  const found = mayBeBrief && !isSearch && !scaleOf(stated) && !rejected ? yield* brief() : undefined;
   if (found !== undefined) return found;
-  if (purpose.needsFullSize || !hasOpenSize(stated)) return yield* ordinaryTimes(stated, models, purpose);
-  return yield* chooseCell(stated, models, purpose, function* (sized) {
+  if (!rejected && (purpose.needsFullSize || !hasOpenSize(stated)))
+    return yield* ordinaryTimes(stated, models, purpose);
+  function* timed(sized: PlannedScenario): Procedure<PlannedScenario> {
     const late = mayBeBrief && isSearch && !scaleOf(sized) ? yield* brief() : undefined;
     return late ?? (yield* ordinaryTimes(sized, models, purpose));
-  });
+  }
+  return yield* chooseCell(stated, models, purpose, timed, rejected);
 }
 
 function* ordinaryTimes(
