@@ -137,8 +137,9 @@ export const CELL = {
   errors: 2.5,
   /** A pessimistic cell may move the answer of a search by this factor. */
   answerTolerance: 1.08,
-  /** The real time of an operation, from which the wait for the full size is predicted. */
-  operationTime: { general: 80_000, compiled: 15_000 },
+  /** The events and the real time of an operation, from which the wait for the full size is predicted. */
+  operationEvents: 10,
+  operationTime: { general: 120_000, compiled: 30_000 },
 } as const;
 
 /** The index of the first seed that confirms a miss. No experiment reaches it by its stopping rule. */

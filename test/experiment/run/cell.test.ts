@@ -62,7 +62,7 @@ test.each([
   [{ expect: '[ linearizable(users) ]', 'clients.users.target': 'cache' }, /linearizable/],
   [{ 'clients.users.arrivals': 'poisson(1000/s, batch=100)' }, /load of users/],
 ])('%j has no cell', async (set, why) => {
-  expect(firstCellOf((await load(set)).scenario)).toMatch(why);
+  expect(firstCellOf((await load(set)).scenario).why).toMatch(why);
 });
 
 test('a small system is not large, however long it runs', async () => {

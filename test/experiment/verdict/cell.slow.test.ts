@@ -1,13 +1,17 @@
 /** When a cell may stand for a large system. Each test stops before the first long run at full size. */
+
 import { expect, test } from 'vitest';
+import { periodText } from '../../../reports/follow-up-text.js';
 import { scaleOf } from '../../../src/experiment/run/cell.js';
 import { withPlan } from '../../../src/experiment/run/run-plan.js';
 import { runOne, runProcedureHere } from '../../../src/experiment/run-one.js';
+import { estimatedStart } from '../../../src/experiment/search/size/guide.js';
 import { checkCell } from '../../../src/experiment/verdict/cell/check.js';
 import { firstCellOf } from '../../../src/experiment/verdict/cell/first-cell.js';
 import { strainIn } from '../../../src/experiment/verdict/cell/strain.js';
 import { chooseTimes } from '../../../src/experiment/verdict/times/horizon.js';
-import { trialOf } from '../../../src/experiment/verdict/trials.js';
+import { trialOf, watched } from '../../../src/experiment/verdict/trials.js';
+import { decide } from '../../../src/experiment/verdict/verdict.js';
 import { sourceOfText } from '../../support/advice.js';
 
 const load = ({
@@ -17,18 +21,20 @@ const load = ({
   keys = 'uniform(10M)',
   balance = 'round-robin',
   count = 120,
+  duration = '600s',
+  expected = 'p99(users) < 50ms',
 }) =>
   sourceOfText(`
 regions: { us: { zones: 3 } }
 network: { latency: 0.1ms, zoneLatency: 0.2ms }
-duration: 600s
+duration: ${duration}
 warmUp: 1s
 nodes:
   lb: { model: load-balancer, placement: { in: us, regional: true }, params: { upstream: api, balance: ${balance}, attempts: 3 } }
   api: { model: service, count: ${count}, params: { cores: 4, operations: [ compute exponential(4ms) ${steps} ] } }
   ${groups}
 clients: { users: { target: lb, arrivals: poisson(50000/s), keys: "${keys}", timeout: 1s } }
-expect: [ p99(users) < 50ms ]
+expect: [ ${expected} ]
 ${rest}`).load();
 
 async function checked(parts) {
@@ -41,6 +47,13 @@ const shards = {
   groups:
     'shards: { model: cache, count: 100, params: { threads: 1, hitRatio: 100%, service: exponential(0.8ms) } }',
 };
+
+const primary = (rest) => ({
+  steps: ', call db',
+  groups:
+    'db: { model: service, placement: { in: us, regional: true }, params: { cores: 50, operations: [ compute 0.5ms ] } }',
+  rest,
+});
 
 test('a plain system passes the check, with a small error', async () => {
   expect((await checked({})).error.latency).toBeLessThan(0.07);
@@ -56,19 +69,14 @@ test('a hot key that only the whole system has is found, although the cell is di
   expect(await check('uniform(10M)')).not.toHaveProperty('why');
 });
 
-test('failures that need many dead nodes are found', async () => {
-  const rest = 'faults: [ { at: 5s, for: 2s, crash: "zone(us-a, api)" } ]';
+test('failures that need many dead nodes are found, although a health check ends them', async () => {
+  const rest = 'faults: [ { at: 5s, for: 60s, crash: "zone(us-a, api)" } ]';
   expect((await checked({ rest, balance: 'least-connections' })).why).toMatch(/failures of users with crash/);
 });
 
 test('a single node that only a catch-up saturates is found in the long run of the cell', async () => {
   const strainWith = async (rest) => {
-    const { scenario, models } = await load({
-      steps: ', call db',
-      groups:
-        'db: { model: service, placement: { in: us, regional: true }, params: { cores: 50, operations: [ compute 0.5ms ] } }',
-      rest,
-    });
+    const { scenario, models } = await load(primary(rest));
     const planned = withPlan({ ...scenario, duration: 12e9 }, { cell: firstCellOf(scenario) });
     return strainIn(runProcedureHere(trialOf(planned, models, ['1']), models));
   };
@@ -139,4 +147,63 @@ test('a database that is not busy allows a cell', async () => {
   expect(await checked({ steps: ', { by chance: { 5%: [ call db.read ] } }', groups })).toHaveProperty(
     'error',
   );
+});
+
+/** Decides two seeds on the smallest cell. Ends with the notice if the full size would follow. */
+async function decidedOnCell(parts, expected) {
+  const { scenario: stated, models } = await load({ ...parts, duration: '8s', expected });
+  const scenario = withPlan(stated, { cell: firstCellOf(stated) });
+  const first = runProcedureHere(trialOf(scenario, models, ['1', '2']), models);
+  const procedure = decide({ scenario: stated, models, hasFixedRuns: true }, first);
+  for (let step = procedure.next(); ; step = procedure.next()) {
+    if (step.done || step.value.notice) return step.value;
+    const { seeds, collector } = step.value;
+    for (const seed of seeds) collector.add(runOne(step.value.scenario, models, seed));
+  }
+}
+
+test('a pass needs the full size if any of its runs strains the cell', async () => {
+  const stall = 'faults: [ { at: 5s, for: 0.8s, pause: api } ]';
+  const { notice } = await decidedOnCell(primary(stall), 'p50(users) < 50ms');
+  expect(notice.reason).toMatch(/full size, because db needs its true load/);
+  expect((await decidedOnCell(primary(''), 'p50(users) < 50ms')).verdict).toBe('pass');
+});
+
+test('a clear failure stands on a strained cell, and names the group that the cell spares', async () => {
+  const decision = await decidedOnCell(
+    primary('faults: [ { at: 5s, for: 0.8s, pause: api } ]'),
+    'p99(users) < 50ms',
+  );
+  expect(decision).toMatchObject({ verdict: 'fail', followUp: { strained: 'db' } });
+  expect(periodText({ warmUp_s: 1, duration_s: 8 }, decision.followUp)).toMatch(/may do worse.* db /);
+});
+
+test('a search begins with the nodes that a lost zone leaves', async () => {
+  const startWith = async (rest) => {
+    const { scenario, models } = await load({ rest });
+    const scenarioAt = (count) => ({
+      ...scenario,
+      nodes: scenario.nodes.map((each) => (each.name === 'api' ? { ...each, count } : each)),
+    });
+    return (await estimatedStart({ from: 1, to: 1000, whole: true }, 'smallest', scenarioAt, models)).value;
+  };
+  // 50 nodes are fully busy.
+  expect(await startWith('')).toBe(56);
+  expect(await startWith('faults: [ { at: 0s, outage: zone(us-a) } ]')).toBe(85);
+});
+
+test('the pilot run does not wait for a failover that a light load has shown not to come', async () => {
+  const { scenario, models } = await sourceOfText(`
+nodes:
+  api: { model: service, count: 3, params: { operations: [ compute 1ms, call db ] }, calls: { db: { timeout: 30s } } }
+  db: { model: service }
+clients: { users: { target: api, arrivals: poisson(1000/s), timeout: 30s } }
+faults: [ { at: 0s, fail: db, share: 20% } ]
+expect: [ availability(users) > 99% ]`).load();
+  const durations = [];
+  const procedure = watched(chooseTimes(scenario, models), (_, { duration, expect }) => {
+    if (expect.length > 0) durations.push(duration / 1e9);
+  });
+  runProcedureHere(procedure, models);
+  expect(Math.max(...durations)).toBeLessThan(30);
 });

@@ -9,6 +9,8 @@ import { utilisationsOf } from '../../../analysis/metrics/resource.js';
 import type { Goal, Range } from '../../../analysis/stats/crossing/range.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Models } from '../../../scenario/source.js';
+import { isPermanent, selectorsOf } from '../../../sim/faults/index.js';
+import { placesOfNodes } from '../../../sim/places/placement.js';
 import { isListener } from '../../../sim/workload/client-group.js';
 import { changeOf, hasConstantLoad, mayResize } from '../../run/constant-load.js';
 import { relevantResources } from '../../run/key-classes.js';
@@ -66,12 +68,19 @@ export async function estimatedStart(
   // A hopeless value of a large system may need its full size, which costs more than a poor start.
   if (isBurst && !isLargeSystem(scenario)) return undefined;
   const utilisationAt = (number: number) => estimatedUtilisation(scenarioAt(number), models);
-  const excess = (await utilisationAt(first)) / START.utilisation;
-  const exact = goal === 'smallest' ? first * excess : first / excess;
-  const value = whole ? Math.ceil(exact) : Number(exact.toPrecision(2));
-  return excess > HOPELESS && value > from && value < to && (await utilisationAt(value)) < 1
-    ? { value, stride: START.stride }
-    : undefined;
+  const towards = (number: number, utilisation: number) => {
+    const excess = utilisation / START.utilisation;
+    const exact = goal === 'smallest' ? number * excess : number / excess;
+    return whole ? Math.ceil(exact) : Number(exact.toPrecision(2));
+  };
+  const isInside = (number: number) => number > from && number < to;
+  const overload = await utilisationAt(first);
+  const rough = towards(first, overload);
+  if (!(overload > HOPELESS * START.utilisation && isInside(rough))) return undefined;
+  // A few nodes do not lose their share of a zone, so the first step may fall short.
+  const left = await utilisationAt(rough);
+  const value = left < 1 ? rough : towards(rough, left);
+  return isInside(value) && (await utilisationAt(value)) < 1 ? { value, stride: START.stride } : undefined;
 }
 
 /** Runs show the utilisation of a group at its present size, whereas the estimate knows its largest. */
@@ -88,6 +97,20 @@ export async function saturationWhenResized(
 
 async function estimatedUtilisation(scenario: Scenario, models: Models): Promise<number> {
   const { estimate } = await import('../../predict/estimate/estimate.js');
-  const { resources } = estimate(scenario, models, { utilisation: 1, nodeAvailability: 1 });
+  const { resources } = estimate(withoutLostZones(scenario), models, { utilisation: 1, nodeAvailability: 1 });
   return Math.max(0, ...resources.map((each) => each.utilisation));
+}
+
+/** The estimate ignores faults, so it gets only the nodes that a lasting outage of zones leaves. */
+function withoutLostZones(scenario: Scenario): Scenario {
+  const { nodes, faults, regions = [] } = scenario;
+  const lost = faults
+    .filter((each) => isPermanent(each) && each.action.kind === 'outage')
+    .flatMap(({ action }) => selectorsOf(action))
+    .flatMap((each) => (each.kind === 'zone' && each.of.kind === 'all' ? each.place : []));
+  const survivors = nodes.map((group) => {
+    const places = lost.length > 0 && group.placement && placesOfNodes(group.placement, regions, group.count);
+    return places ? { ...group, count: places.filter((each) => !lost.includes(each)).length || 1 } : group;
+  });
+  return lost.length > 0 ? { ...scenario, nodes: survivors } : scenario;
 }

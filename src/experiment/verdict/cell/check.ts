@@ -1,5 +1,6 @@
 /**
- * Compares a cell with the whole system at the peak load: without the temporary faults, and with each of them in place.
+ * Compares a cell with the whole system at the peak load: without the temporary faults, and with each of them in place,
+ * both before and after the system has reacted to it.
  *
  * The whole system is idle while its timers react to a fault, so only a fraction of a second costs the full load.
  */
@@ -37,6 +38,8 @@ export interface Check {
 interface State {
   readonly faults: readonly Fault[];
   readonly from: Instant;
+  /** Whether the time before that reaction is measured too. */
+  readonly isTemporary: boolean;
 }
 
 /** The times of a run of the whole system. */
@@ -56,34 +59,40 @@ export function* checkCell(
   const differences: Difference[] = [];
   const excesses: Record<string, number> = {};
   const shifts: CellError['shifts'][number][] = [];
+  const largeIn = (cell: Trial, whole: Trial) =>
+    differencesIn(cell, whole).find(({ isLarge, amount }) => isLarge && (amount > 0 || !isOneSided));
   for (const state of statesOf(planned)) {
     const cell = yield* cellTrialOf(planned, state, models);
     const strain = strainIn(cell);
     if (strain) return strain;
-    const times = wholeTimesOf(planned, cell);
-    const whole = yield* wholeTrialOf(planned, state, times, models);
+    const usual = wholeTimesOf(planned, cell);
     const during = state.faults
       .map(({ action }, i) => ` ${i === 0 ? 'with' : 'and'} ${actionText(action)}`)
       .join('');
-    if (!isComplete(whole)) return { why: `a check of the whole system${during} was stopped` };
-    for (const [key, excess] of Object.entries(excessesOf(cell, whole)))
-      excesses[key] = Math.max(excess, excesses[key] ?? 0);
-    const hot = strainIn(cell, excesses);
-    if (hot) return hot;
-    const largeIn = (trial: Trial) =>
-      differencesIn(trial, whole).find(({ isLarge, amount }) => isLarge && (amount > 0 || !isOneSided));
-    const compared =
-      !times.isSteady || largeIn(cell) || extraWorkIn(cell, whole)
-        ? ((yield* matchedTo(whole, planned, models)) ?? cell)
-        : cell;
-    const large = largeIn(compared);
-    const by =
-      large && `${Math.ceil(100 * Math.abs(large.amount))} ${large.kind === 'latency' ? '%' : 'points'}`;
-    if (large) return { why: `a cell misses the ${large.name}${during} by ${by}` };
-    const extra = extraWorkIn(compared, whole);
-    if (extra) return { why: `${extra.group} gets more work for each operation than in a cell` };
-    differences.push(...differencesIn(compared, whole));
-    shifts.push(...shiftsIn(compared, whole));
+    for (const from of state.isTemporary ? [0, state.from] : [state.from]) {
+      const isOnset = from < state.from;
+      // A longer warm-up would give the system the time to react.
+      const times = isOnset ? { ...usual, warmUp: leastWarmUp(planned), isSteady: false } : usual;
+      const whole = yield* wholeTrialOf(planned, { ...state, from }, times, models);
+      if (!isComplete(whole)) return { why: `a check of the whole system${during} was stopped` };
+      for (const [key, excess] of Object.entries(isOnset ? {} : excessesOf(cell, whole)))
+        excesses[key] = Math.max(excess, excesses[key] ?? 0);
+      const hot = strainIn(cell, excesses);
+      if (hot) return hot;
+      const compared =
+        !times.isSteady || largeIn(cell, whole) || extraWorkIn(cell, whole)
+          ? ((yield* matchedTo(whole, planned, models)) ?? cell)
+          : cell;
+      const large = largeIn(compared, whole);
+      const by =
+        large &&
+        `${Number((100 * Math.abs(large.amount)).toPrecision(2))} ${large.kind === 'latency' ? '%' : 'points'}`;
+      if (large) return { why: `a cell misses the ${large.name}${during} by ${by}` };
+      const extra = extraWorkIn(compared, whole);
+      if (extra) return { why: `${extra.group} gets more work for each operation than in a cell` };
+      differences.push(...differencesIn(compared, whole));
+      shifts.push(...shiftsIn(compared, whole));
+    }
   }
   const largest = (kind: Difference['kind']) =>
     Math.max(0, ...differences.flatMap((each) => (each.kind === kind ? Math.abs(each.amount) : [])));
@@ -113,6 +122,7 @@ function statesOf({ faults }: Scenario): readonly State[] {
         return { ...fault, text: faultText(fault) };
       }),
       from: Math.min(CELL.reaction, Math.max(0, ...own.map(({ duration = Infinity }) => duration))),
+      isTemporary: !own.every(isPermanent),
     }),
   );
   return [...new Map(states.map((each) => [each.faults.map(({ text }) => text).join(), each])).values()];

@@ -7,7 +7,8 @@ import type { Models } from '../../../scenario/source.js';
 import { divisionsOf, FULL_SIZE, scaleOf } from '../../run/cell.js';
 import { type CellPlan, type PlannedScenario, withPlan } from '../../run/run-plan.js';
 import { engineOf } from '../../run/simulate/engine.js';
-import { CELL, CLEAR_FACTOR, SEEDS } from '../constants.js';
+import { ceilingOf, seedsWithin } from '../budget.js';
+import { CELL, CLEAR_FACTOR, FLOOR } from '../constants.js';
 import { missesOf, notice, type Procedure, type Purpose, trialOf } from '../trials.js';
 import { checkCell } from './check.js';
 import { firstCellOf, leastDurationOf, peakRateOf } from './first-cell.js';
@@ -76,7 +77,9 @@ function largerCell(stated: PlannedScenario, { cell, group }: Rejection): CellPl
 }
 
 function* announced(stated: PlannedScenario, models: Models, why: string): Procedure<void> {
-  const operations = (SEEDS.min * peakRateOf(stated) * leastDurationOf(stated)) / SECOND;
+  const each = (peakRateOf(stated) * leastDurationOf(stated)) / SECOND;
+  const operations =
+    each * Math.min(FLOOR.seeds, seedsWithin(ceilingOf(stated), CELL.operationEvents * each));
   const minutes = (operations * CELL.operationTime[engineOf(stated, models, {}).name]) / SECOND / 60;
   yield* notice(
     stated,

@@ -3,7 +3,9 @@
 import { formatQuantile } from '../../../analysis/format.js';
 import { finiteQuantileOf } from '../../../analysis/metrics/histogram.js';
 import { type OperationStats, requestsOf, statsOf, succeededOf } from '../../../analysis/metrics/metrics.js';
+import type { Scenario } from '../../../scenario/scenario.js';
 import type { CellError } from '../../run/run-plan.js';
+import { limitsMisses } from '../../run/simulate/hopeless-runs.js';
 import { CELL } from '../constants.js';
 import type { Trial } from '../trials.js';
 
@@ -25,7 +27,7 @@ export const differencesIn = (cell: Trial, whole: Trial): readonly Difference[] 
     const ofWhole = statsIn(whole);
     if (requestsOf(ofCell) * requestsOf(ofWhole) === 0) return [];
     return [
-      failureDifference(name, ofCell, ofWhole),
+      failureDifference(name, ofCell, ofWhole, missesAllowedIn(cell.scenario)),
       ...QUANTILES.flatMap((quantile) => latencyDifference(name, quantile, ofCell, ofWhole) ?? []),
     ];
   });
@@ -34,12 +36,29 @@ export const differencesIn = (cell: Trial, whole: Trial): readonly Difference[] 
 const errorOf = (share: number, a: number, b: number): number =>
   Math.sqrt(share * (1 - share) * (1 / a + 1 / b));
 
-function failureDifference(name: string, cell: OperationStats, whole: OperationStats): Difference {
+/** The share of bad operations that the strictest bound allows, or 0 if no bound says so. */
+function missesAllowedIn({ expect }: Scenario): number {
+  const shares = expect.flatMap((each) => {
+    if (each.kind !== 'bound' || !limitsMisses(each)) return [];
+    const { metric, bound } = each;
+    return metric.kind === 'errors' ? bound : 1 - (metric.kind === 'quantile' ? metric.quantile : bound);
+  });
+  return shares.length > 0 ? Math.min(...shares) : 0;
+}
+
+/** @param negligible failures below this share need agree only as closely as that share would */
+function failureDifference(
+  name: string,
+  cell: OperationStats,
+  whole: OperationStats,
+  negligible: number,
+): Difference {
   const shareOf = (stats: OperationStats) => 1 - succeededOf(stats) / requestsOf(stats);
   const amount = shareOf(whole) - shareOf(cell);
   const larger = Math.max(shareOf(whole), shareOf(cell));
   const allowed =
-    CELL.tolerance.failures * larger + CELL.errors * errorOf(larger, requestsOf(cell), requestsOf(whole));
+    CELL.tolerance.failures * Math.max(larger, negligible) +
+    CELL.errors * errorOf(larger, requestsOf(cell), requestsOf(whole));
   return {
     name: `share of failures of ${name}`,
     kind: 'failures',

@@ -18,16 +18,26 @@ import { slowestTimerOf } from '../../run/slowest-timer.js';
 import { CELL, LENGTH, LIGHT_RATE } from '../constants.js';
 import { isComplete, type Procedure, trialOf } from '../trials.js';
 
-/** Twice the time for which operations fail, because other seeds may take longer. It is 0 if the failures never end. */
-export function* adaptationTime(stated: PlannedScenario, models: Models): Procedure<Duration> {
-  if (totalRateOf(stated) <= LIGHT_RATE) return 0;
+export interface Adaptation {
+  /** Twice the time in which the failures and the queues settle, because other seeds may take longer. It is 0 if they never do. */
+  readonly time: Duration;
+  /** Whether operations still fail after every timer has acted, even at a light load. */
+  readonly keepsFailing: boolean;
+}
+
+export const NO_ADAPTATION: Adaptation = { time: 0, keepsFailing: false };
+
+export function* adaptationOf(stated: PlannedScenario, models: Models): Procedure<Adaptation> {
+  if (totalRateOf(stated) <= LIGHT_RATE) return NO_ADAPTATION;
   const longest = roundUp(Math.max(LENGTH.withoutRate, 2 * slowestTimerOf({ scenario: stated, models })));
   // Otherwise this run would cost as much as a measured run of a cell.
   const most = scaleOf(stated) ? (CELL.checkOperations * SECOND) / longest : Infinity;
   const light = withLoad(stated, Math.min(LIGHT_RATE, most));
-  const rough = yield* timeWithin(longest, light, models);
+  const rough = yield* adaptationWithin(longest, light, models);
   // The windows of a long run are wide, and every second of warm-up is costly at the full load.
-  return rough > 0 && 2 * rough < longest ? (yield* timeWithin(2 * rough, light, models)) || rough : rough;
+  const isWide = rough.time > 0 && 2 * rough.time < longest;
+  const fine = isWide ? yield* adaptationWithin(2 * rough.time, light, models) : rough;
+  return { ...rough, time: fine.time || rough.time };
 }
 
 const totalRateOf = (scenario: PlannedScenario): number =>
@@ -43,8 +53,11 @@ export function withLoad(stated: PlannedScenario, load: number): PlannedScenario
   return { ...stated, clients, expect: [], observe: [], report: [] };
 }
 
-function* timeWithin(duration: Instant, light: PlannedScenario, models: Models): Procedure<Duration> {
+function* adaptationWithin(duration: Instant, light: PlannedScenario, models: Models): Procedure<Adaptation> {
   const trial = yield* trialOf(withTimes(light, { warmUp: 0, duration, open: [] }), models, [light.seed]);
-  const time = 2 * trial.evaluator.steadiness.stocks.transient(({ kind }) => kind !== 'use');
-  return isComplete(trial) && time <= duration ? time : 0;
+  const { stocks } = trial.evaluator.steadiness;
+  const time = 2 * stocks.transient(({ kind }) => kind !== 'use');
+  if (!isComplete(trial) || time > duration) return NO_ADAPTATION;
+  const keepsFailing = stocks.all().some(({ kind, levels }) => kind === 'failures' && levels.every(Boolean));
+  return { time, keepsFailing };
 }

@@ -58,7 +58,7 @@ import {
   type Trial,
   trialOf,
 } from '../trials.js';
-import { adaptationTime } from './adaptation.js';
+import { adaptationOf, NO_ADAPTATION } from './adaptation.js';
 import { briefPeriod } from './brief.js';
 import {
   hasSettled,
@@ -203,14 +203,15 @@ export function insteadOfBrief(
 }
 
 function* settling(stated: PlannedScenario, models: Models): Procedure<Pilot> {
-  const adapted =
-    hasOpenWarmUp(stated) && stated.faults.length > 0 ? yield* adaptationTime(stated, models) : 0;
+  const { time: adapted, keepsFailing } =
+    hasOpenWarmUp(stated) && stated.faults.length > 0 ? yield* adaptationOf(stated, models) : NO_ADAPTATION;
   // The full load may take a little longer to adapt, which the first run should have room for.
   const length = Math.max(usualLength(stated), roundUp(Math.ceil(adapted / 2)), ...windowsOf(stated));
   const leadOf = (time: number) =>
     hasOpenWarmUp(stated) ? roundUp(Math.max(adapted, LEAD * time)) : stated.warmUp;
   const guess = fixed(stated, leadOf(length), leadOf(length) + length);
-  return yield* runPilot(guess, models, settled, (end) => fixed(stated, leadOf(end), end));
+  const goal = (pilot: Pilot) => settled(pilot, keepsFailing);
+  return yield* runPilot(guess, models, goal, (end) => fixed(stated, leadOf(end), end));
 }
 
 function steadyPeriod(stated: PlannedScenario, pilot: Pilot, purpose: Purpose): PlannedScenario {

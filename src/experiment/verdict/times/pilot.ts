@@ -85,8 +85,12 @@ export const reachOf = (first: Trial, seeds: number = SEEDS.min): Instant =>
 
 export const lastChangeOf = (scenario: Scenario): Instant => changesOf(scenario).at(-1) ?? 0;
 
-/** The goal of a constant system: to pass the times that the file and its models declare, and to show stocks that have settled. */
-export const settled: Goal = (pilot) => {
+/**
+ * The goal of a constant system: to pass the times that the file and its models declare, and to show stocks that have settled.
+ *
+ * @param keepsFailing whether it is known that no timer ends the failures
+ */
+export function settled(pilot: Pilot, keepsFailing = false): Instant {
   const { scenario, earlier, first } = pilot;
   if (staysOverloaded(pilot)) return 0;
   // A slow drift is left to the continuation, which follows it with one seed.
@@ -94,8 +98,8 @@ export const settled: Goal = (pilot) => {
   if (!hasSettled(pilot) && isAffordable) return GROWTH * scenario.duration;
   const due = pendingIn(first).flatMap((each) => ('needs_s' in each ? dueAt(each)! : []));
   const times = [(1 + GROWTH) * slowestWorkWithin(first), ...due.filter((at) => at <= reachOf(first))];
-  return roundUp(Math.max(...times, Math.ceil(reactionTime(pilot) / BEGINNING)));
-};
+  return roundUp(Math.max(...times, keepsFailing ? 0 : Math.ceil(reactionTime(pilot) / BEGINNING)));
+}
 
 export const hasSettled = (trial: Trial): boolean =>
   driftsOf(trial).every((each) => onlyFills(each, trial.scenario)) &&
