@@ -44,7 +44,7 @@ interface State {
 
 /** The times of a run of the whole system. */
 interface WholeTimes {
-  readonly warmUp: Duration;
+  readonly warmUp: Instant;
   readonly measured: Duration;
   /** Whether its queues have the time to fill. */
   readonly isSteady: boolean;
@@ -192,7 +192,7 @@ function* matchedTo(
 function burstOf(
   planned: PlannedScenario,
   { faults, from }: State,
-  lead: Duration,
+  lead: Instant,
   length: Duration,
 ): PlannedScenario {
   const duration = from + lead + length;

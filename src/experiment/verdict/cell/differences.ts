@@ -3,6 +3,7 @@
 import { formatQuantile } from '../../../analysis/format.js';
 import { finiteQuantileOf } from '../../../analysis/metrics/histogram.js';
 import { type OperationStats, requestsOf, statsOf, succeededOf } from '../../../analysis/metrics/metrics.js';
+import { allowedBy } from '../../../scenario/expectations/worst-key.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { CellError } from '../../run/run-plan.js';
 import { limitsMisses } from '../../run/simulate/hopeless-runs.js';
@@ -38,11 +39,9 @@ const errorOf = (share: number, a: number, b: number): number =>
 
 /** The share of bad operations that the strictest bound allows, or 0 if no bound says so. */
 function missesAllowedIn({ expect }: Scenario): number {
-  const shares = expect.flatMap((each) => {
-    if (each.kind !== 'bound' || !limitsMisses(each)) return [];
-    const { metric, bound } = each;
-    return metric.kind === 'errors' ? bound : 1 - (metric.kind === 'quantile' ? metric.quantile : bound);
-  });
+  const shares = expect.flatMap((each) =>
+    each.kind === 'bound' && limitsMisses(each) ? allowedBy(each) : [],
+  );
   return shares.length > 0 ? Math.min(...shares) : 0;
 }
 
