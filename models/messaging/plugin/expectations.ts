@@ -86,7 +86,7 @@ export const DELIVERY_EXPECTATIONS = [
   expectation(
     'no-duplicates',
     [],
-    'No message is processed twice. A message counts as processed twice if two of its deliveries both write to another group. If the consumer makes no writes, two acknowledgements count instead. A write that is repeated within one delivery, by a retry without an idempotency key, also counts.',
+    'No message is processed twice. A message counts as processed twice if two of its deliveries both write to another group. If the consumer makes no writes, two acknowledgements count instead. A write that is repeated within one delivery, by a retry whose idempotency key is missing or unknown, also counts.',
   ),
   expectation(
     'duplicates-flagged',

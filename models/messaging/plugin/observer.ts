@@ -405,7 +405,7 @@ export class Deliveries implements Observation<readonly Flow[]> {
       if (!effect.of.includes(effect.name)) effect.of.push(effect.name);
       this.noteKey(seen);
     }
-    noteRepeat(seen);
+    if (noteRepeat(seen) && seen.hasKey && isStateless(seen.receiver)) this.countIgnoredKey(seen.receiver);
     if (!this.followsCalls && duplicated !== true) this.pack(seen);
   }
 
@@ -430,14 +430,16 @@ export class Deliveries implements Observation<readonly Flow[]> {
   }
 
   private noteKey({ cause, receiver, operationSeed, hasKey }: Seen): void {
-    const { ignoredKeys } = this;
-    if (ignoredKeys === undefined || cause === undefined || !hasKey) return;
+    if (this.ignoredKeys === undefined || cause === undefined || !hasKey) return;
     const { name } = receiver.group;
     const key = `${name} ${operationSeed}`;
     cause.message.applied ??= new Map();
     const { applied } = cause.message;
-    if ((applied.get(key) ?? put(applied, key, cause)) !== cause)
-      ignoredKeys.set(name, (ignoredKeys.get(name) ?? 0) + 1);
+    if ((applied.get(key) ?? put(applied, key, cause)) !== cause) this.countIgnoredKey(receiver);
+  }
+
+  private countIgnoredKey({ group: { name } }: Node): void {
+    this.ignoredKeys?.set(name, (this.ignoredKeys.get(name) ?? 0) + 1);
   }
 
   private partOf(node: Node): Part {
@@ -555,14 +557,18 @@ function rollBack({ transfer, effect, isDelivery }: Pick<Seen, 'transfer' | 'eff
   effect.of.splice(0, Infinity, ...effect.of.filter((name) => name !== effect.name));
 }
 
-/** Records a write twice if two attempts of one call succeeded and the callee could not deduplicate the second. */
-function noteRepeat({ cause, attempt }: Seen): void {
-  if (cause === undefined || attempt === undefined) return;
-  const { name, call, key } = attempt;
+/** Records a write twice if two attempts of one call succeeded and the callee could not deduplicate the second. Returns whether it did. */
+function noteRepeat({ id, cause, attempt, receiver, isPassedOn, hasKey }: Seen): boolean {
+  if (cause === undefined || attempt === undefined) return false;
+  const { name } = attempt;
+  // A store recognises a key silently. A service that has not done so has run its steps again.
+  const hasRun = hasKey && isStateless(receiver) && !isPassedOn;
+  const { call, key } = hasRun ? { call: `${attempt.call} itself`, key: String(id) } : attempt;
   cause.succeeded ??= new Map();
-  if ((cause.succeeded.get(call) ?? put(cause.succeeded, call, key)) === key) return;
+  if ((cause.succeeded.get(call) ?? put(cause.succeeded, call, key)) === key) return false;
   cause.delivery.effects ??= [];
   const { effects } = cause.delivery;
   if (!effects.includes(name)) effects.push(name);
   effects.push(name);
+  return true;
 }

@@ -19,14 +19,28 @@ export const startOf = ({ lifecycle }: NodeGroup): Duration =>
 /** The longest back-off of a container that keeps crashing. Longer timers are too slow to count as a recovery. */
 export const TIMER_MAX = 5 * MINUTE;
 
-/** The longest time after which some mechanism may still end an outage, such as an open breaker or an autoscaler. */
-export function slowestTimerOf({ scenario, models }: Pick<LoadedScenario, 'scenario' | 'models'>): Duration {
-  const { nodes } = scenario;
-  const ofParams = nodes.flatMap(({ model, params }) =>
+type Loaded = Pick<LoadedScenario, 'scenario' | 'models'>;
+
+/** The durations among the parameters of all groups, stated or not. */
+const durationsOf = ({ scenario: { nodes }, models }: Loaded): Duration[] =>
+  nodes.flatMap(({ model, params }) =>
     Object.entries<ParamSpec>(models.get(model)!.params).flatMap(([name, { kind }]) =>
       kind === 'duration' && typeof params[name] === 'number' ? params[name] : [],
     ),
   );
+
+/** The times after which a caller or a model may stop waiting. */
+export const timersOf = (loaded: Loaded): Duration[] => [
+  ...durationsOf(loaded),
+  ...[POLICY_DEFAULTS, ...policiesIn(loaded.scenario)].flatMap(({ timeout, deadline }) => [
+    timeout,
+    deadline,
+  ]),
+];
+
+/** The longest time after which some mechanism may still end an outage, such as an open breaker or an autoscaler. */
+export function slowestTimerOf({ scenario, models }: Loaded): Duration {
+  const { nodes } = scenario;
   const ofPolicies = policiesIn(scenario).flatMap((policy) => [
     longestOf(policy),
     policy.breaker.kind === 'none' ? 0 : policy.breaker.open,
@@ -40,7 +54,10 @@ export function slowestTimerOf({ scenario, models }: Pick<LoadedScenario, 'scena
     if (resizerOf(group.name, nodes, models)) return Math.min(TIMER_MAX, MINUTE + provision + startOf(group));
     return group.runtime?.memory === undefined ? Math.min(TIMER_MAX, startOf(group)) : TIMER_MAX;
   });
-  return Math.max(0, ...[...ofParams, ...ofPolicies, ...ofNodes].filter((time) => time <= TIMER_MAX));
+  return Math.max(
+    0,
+    ...[...durationsOf({ scenario, models }), ...ofPolicies, ...ofNodes].filter((time) => time <= TIMER_MAX),
+  );
 }
 
 export const policiesIn = ({ nodes, clients }: Scenario): readonly Policy[] => [

@@ -6,6 +6,7 @@
  */
 
 import type { Json } from '../../kernel/json.js';
+import type { Duration } from '../../kernel/time.js';
 import type { Distribution } from '../../language/distributions/index.js';
 import type { Node } from '../../language/document.js';
 import type { Keyword } from '../../language/keyword.js';
@@ -132,6 +133,9 @@ export interface Pushing {
   publish(request: Request): number;
   ended(id: number, request: Request): void;
 }
+
+/** Draws a time for the step that an execution has reached. */
+export type StepDraw = (execution?: Execution) => Duration;
 
 /** The services of a node that compiled steps use. */
 export interface OnNode {

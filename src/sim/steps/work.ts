@@ -13,7 +13,7 @@ import { demand } from '../../model/demand.js';
 import type { WorkOptions } from '../../model/job.js';
 import type { Draw } from '../../model/params.js';
 import type { RunStep } from './execution.js';
-import type { Phrase, Step, StepKeyword } from './step.js';
+import type { Phrase, Step, StepDraw, StepKeyword } from './step.js';
 
 interface Cost {
   readonly time: Distribution;
@@ -90,7 +90,7 @@ function lastPlus(text: string): number {
   return -1;
 }
 
-function workAt(resource: string, duration: Draw, perItem: Draw | undefined): RunStep {
+function workAt(resource: string, duration: StepDraw, perItem: Draw | undefined): RunStep {
   // All requests share this object, because the node reads it before any other step runs.
   const wait = {
     kind: 'serve' as const,
@@ -101,7 +101,7 @@ function workAt(resource: string, duration: Draw, perItem: Draw | undefined): Ru
   if (perItem === undefined)
     return (execution) => {
       wait.options = execution.work;
-      wait.duration = duration();
+      wait.duration = duration(execution);
       return wait;
     };
   return (execution) => {
@@ -109,7 +109,7 @@ function workAt(resource: string, duration: Draw, perItem: Draw | undefined): Ru
     for (let left = execution.request.items ?? 1; left > 0; left--) time += perItem();
     execution.itemTime += time;
     wait.options = execution.work;
-    wait.duration = duration() + time;
+    wait.duration = duration(execution) + time;
     return wait;
   };
 }

@@ -97,7 +97,7 @@ function explain(message: MessageHistory, repeat: Repeat, setting: Setting): str
   const { first, second, detail = '' } = repeat;
   const once = `${messageName(message)} was sent to ${first.to} ${setting.when(first.sent)}`;
   if (repeat.retried !== undefined)
-    return `${once}, and the consumer applied ${repeat.retried} twice, because it retried that call without an idempotency key.`;
+    return `${once}, and the consumer applied ${repeat.retried} twice, because it retried that call without an idempotency key that the callee knew.`;
   if (first === second) return `${once}, and the network duplicated it.`;
   const outlasts =
     first.isRolledBack && repeat.effect !== undefined

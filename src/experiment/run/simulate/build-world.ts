@@ -30,8 +30,9 @@ import { partMeasures, wholeMeasures } from '../../../sim/world/part-measures.js
 import { resolve } from '../../../sim/world/selector.js';
 import type { Trace } from '../../../sim/world/trace.js';
 import { World } from '../../../sim/world/world.js';
+import { timersOf } from '../slowest-timer.js';
 import { slotsIn } from './deployments.js';
-import { isDisturbed, isLossy, loweringOf } from './engine.js';
+import { checksHistory, isDisturbed, isLossy, loweringOf } from './engine.js';
 import { type Needs, needsWholeLogs } from './needs.js';
 import { compileParams } from './params.js';
 import { programsOf } from './programs.js';
@@ -85,6 +86,7 @@ export function buildWorld(
   const host = isCompiled ? new Host(new Tier(world, trace, isLossy(scenario))) : undefined;
   const programs = programsOf(world, scenario, models, options.journal);
   const slots = slotsIn(scenario.nodes, models);
+  const timers = scenario.timing && checksHistory(scenario) ? timersOf({ scenario, models }) : [];
   const numbers = numberNodes(scenario.nodes, slots);
   const holders = new Set(scenario.clients.flatMap((each) => holdersOf(scenario, each)));
   for (const group of scenario.nodes) {
@@ -104,7 +106,7 @@ export function buildWorld(
         }) ??
         programs?.hosting(model, group.name) ??
         model,
-      params: compileParams(world, group, model.params as Record<string, ParamSpec>, numbers),
+      params: compileParams(world, group, model.params as Record<string, ParamSpec>, numbers, timers),
       conditions: conditionsOf(model, group.params, group.count),
       prepared:
         preparation?.initial &&

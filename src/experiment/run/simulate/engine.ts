@@ -7,6 +7,7 @@ import type { RunRecord } from '../../../analysis/run-record.js';
 import { cached } from '../../../kernel/cached.js';
 import { LINK } from '../../../language/links/link.js';
 import { groupsOf, type Selector } from '../../../language/selectors/selector.js';
+import { isBounded, isCorrectness } from '../../../scenario/expectations/bounded.js';
 import { keywordAndDataOf } from '../../../scenario/expectations/index.js';
 import { stepsOf } from '../../../scenario/node-group.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -52,6 +53,10 @@ export const FAULTS: Readonly<Record<string, readonly string[]>> = {
 /** The expectations that are queries of the record. */
 const QUERIES = ['bound', 'measured', 'series', 'recovers', 'no-collapse', 'stable', 'cost', 'rto', 'rpo'];
 const SAMPLED_MEASURES = [BACKLOG, REQUEST_RATE];
+
+/** Whether a property is checked on single operations or messages, which only the general engine records. */
+export const checksHistory = ({ expect }: Scenario): boolean =>
+  expect.some((each) => isCorrectness(each) && !isBounded(each) && !QUERIES.includes(each.kind));
 
 export const loweringOf = ({ families }: Scenario, model: unknown): Lowering | undefined =>
   families.flatMap(({ lowerings }) => lowerings).find((each) => each.model === model);

@@ -8,7 +8,9 @@
 import { copyOf } from '../../../kernel/collect.js';
 import { invariant } from '../../../kernel/invariant.js';
 import type { Stream } from '../../../kernel/random.js';
-import { type Distribution, isZero } from '../../../language/distributions/index.js';
+import type { Duration } from '../../../kernel/time.js';
+import { type Distribution, isZero, lawOf } from '../../../language/distributions/index.js';
+import type { DeclareEpisode } from '../../../model/episode.js';
 import type { NodeId } from '../../../model/message.js';
 import type { Draw, DrawByOperation, ParamSpec, Route } from '../../../model/params.js';
 import type { NodeGroup, ParamSetting } from '../../../scenario/scenario.js';
@@ -16,6 +18,7 @@ import { pushingTo } from '../../../sim/sessions/sessions.js';
 import { branchesOf } from '../../../sim/steps/branches.js';
 import { failuresOf } from '../../../sim/steps/failures.js';
 import { compileSteps } from '../../../sim/steps/index.js';
+import { LongestTime } from '../../../sim/steps/longest.js';
 import { spawn, stateOfTask } from '../../../sim/world/background.js';
 import { compileDraw, type DrawFactory } from '../../../sim/world/draw.js';
 import { exitIn } from '../../../sim/world/exit.js';
@@ -24,12 +27,17 @@ import type { World } from '../../../sim/world/world.js';
 /** Creates a parameter for one node; `purpose` names its random streams. */
 type Bind = (purpose: string, id: NodeId) => unknown;
 
-/** The parameters for each node of the group. `numbers` contains the nodes of each group. */
+/**
+ * The parameters for each node of the group. `numbers` contains the nodes of each group.
+ *
+ * @param timers the times that the longest time of a step must not outlast untested
+ */
 export function compileParams(
   world: World,
   group: NodeGroup,
   specs: Readonly<Record<string, ParamSpec>>,
   numbers: ReadonlyMap<string, readonly NodeId[]>,
+  timers: readonly Duration[] = [],
 ): (id: NodeId, name: string) => unknown {
   const shared: Record<string, unknown> = copyOf(group.params);
   const drawn: { readonly name: string; readonly bind: Bind }[] = [];
@@ -39,7 +47,7 @@ export function compileParams(
     if (kind === 'delay') drawn.push({ name, bind: bindDelay(world, setting) });
     else if (kind === 'delays') drawn.push({ name, bind: bindDelays(world, setting) });
     else if (kind === 'steps')
-      drawn.push({ name, bind: bindOperations(world, group.name, setting, numbers) });
+      drawn.push({ name, bind: bindOperations(world, group.name, setting, numbers, timers) });
     else if (typeof setting === 'object') shared[name] = sharedValue(kind, setting, numbers);
   }
   if (drawn.length === 0) return () => shared;
@@ -110,6 +118,7 @@ function bindOperations(
   own: string,
   setting: ParamSetting,
   numbers: ReadonlyMap<string, readonly NodeId[]>,
+  timers: readonly Duration[],
 ): Bind {
   invariant(typeof setting === 'object' && 'steps' in setting, 'steps are set by operation');
   const compiled = new Map<Distribution, DrawFactory>();
@@ -119,7 +128,11 @@ function bindOperations(
       draw(distribution, purpose) {
         const draw = compiled.get(distribution) ?? compileDraw(distribution);
         compiled.set(distribution, draw);
-        return draw.bind(() => world.stream(`${node}/${purpose}`));
+        const bound = draw.bind(() => world.stream(`${node}/${purpose}`));
+        if (timers.length === 0 || draw.constant) return bound;
+        const create = (declare: DeclareEpisode) =>
+          new LongestTime({ step: purpose, law: lawOf(distribution), timers }, world.kernel, declare);
+        return world.episodes.sharedBy(own, `longest ${purpose}`, create).watching(bound);
       },
       uniform(purpose) {
         let stream: Stream | undefined;

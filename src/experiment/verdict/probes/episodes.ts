@@ -84,7 +84,7 @@ const isOfTimer = ({ group, name }: Rated, { evaluator }: Trial): boolean =>
 function mayHideTrips(calm: Trial): boolean {
   const all = episodesIn(calm);
   return (
-    all.some(({ streak }) => streak !== undefined) &&
+    all.some(({ streak }) => streak?.probability) &&
     all.some(({ lasts, rate }) => lasts > 0 && rate.value === 0)
   );
 }
