@@ -3,7 +3,7 @@
 import { costDifference, currencyOf, formatMoney } from '../src/analysis/cost.js';
 import { edgeName, formatCount, withLowerBound } from '../src/analysis/format.js';
 import type { Factor, Remedy } from '../src/analysis/results/advice.js';
-import type { NoValue } from '../src/analysis/results/result.js';
+import type { NoValue, Result } from '../src/analysis/results/result.js';
 import { formatRatio } from '../src/kernel/format.js';
 import { listed, quoted } from '../src/kernel/text.js';
 import { capital } from './charts/text.js';
@@ -140,6 +140,10 @@ export function costChangeText({ unit, before, after }: NonNullable<Remedy['cost
 export const placeOfFactor = ({ group = '', callee }: Factor): string =>
   callee === undefined ? group : edgeName({ from: group, to: callee });
 
+export const causeLabel = (factors: readonly Factor[], { cause }: Pick<Result, 'cause'>): string =>
+  // A fault that was confirmed has the label "Cause" already.
+  isBottleneck(factors) ? 'Bottleneck' : cause?.faults.length ? 'Weak point' : 'Cause';
+
 /** Names a cause in a chart, as in `the bottleneck is the cores of db`. */
-export const causeClause = (cause: readonly Factor[]): string =>
-  `the ${isBottleneck(cause) ? 'bottleneck' : 'cause'} is ${listed(cause.map(({ subject }) => subject))}`;
+export const causeClause = (factors: readonly Factor[], result: Pick<Result, 'cause'>): string =>
+  `the ${causeLabel(factors, result).toLowerCase()} is ${listed(factors.map(({ subject }) => subject))}`;

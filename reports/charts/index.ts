@@ -188,7 +188,7 @@ function withCause(chart: Chart, { result }: ReportData): Chart {
   if (cause === undefined) return chart;
   return {
     ...chart,
-    spec: (data) => withSubtitle(chart.spec(data), `Reruns show that ${causeClause(cause)}.`),
+    spec: (data) => withSubtitle(chart.spec(data), `Reruns show that ${causeClause(cause, result)}.`),
   };
 }
 

@@ -6,7 +6,7 @@ import type { Result } from '../../src/analysis/results/result.js';
 import { formatDuration } from '../../src/kernel/format.js';
 import { firstFew, listed } from '../../src/kernel/text.js';
 import { SECOND } from '../../src/kernel/time.js';
-import { causeText, isBottleneck, remedyText, setOptions } from '../advice-text.js';
+import { causeLabel, causeText, remedyText, setOptions } from '../advice-text.js';
 import { formatterOf } from '../expectation-reason.js';
 import { remark } from './overview.js';
 import type { Block, Remark } from './page.js';
@@ -31,8 +31,7 @@ export function causeRemarks({ diagnosis, cause }: Pick<Result, 'diagnosis' | 'c
   const [first, second] = diagnosis?.causes ?? [];
   const path = diagnosis?.unloaded ? [remark('Path', unloadedText(diagnosis.unloaded))] : [];
   if (first === undefined) return path;
-  // A fault that was confirmed has the label "Cause" already.
-  const label = isBottleneck(first) ? 'Bottleneck' : cause?.faults.length ? 'Weak point' : 'Cause';
+  const label = causeLabel(first, { cause });
   const given = second === undefined ? '' : `, together with ${causeText(second)}`;
   const apart = diagnosis!.isWorkaround
     ? '. The first remedy leaves that as it is, and works around it with a setting that the file does not use'
