@@ -61,10 +61,11 @@ export function boundOn(
 
 /**
  * A row with the value that has decided its bound, where that differs: it may come from other times, or from runs that are
- * too short for a precise one.
+ * too short or too few for a precise one.
  */
 export function withDecidingValue(row: Row, { expectations, followUp }: SweepPoint): Row {
-  if (row.missing !== 'too short' && whenText(followUp) === undefined) return row;
+  const isWithheld = row.missing === 'too short' || row.missing === 'too few';
+  if (!isWithheld && whenText(followUp) === undefined) return row;
   const { metric, verdict } = boundOn(row, expectations) ?? {};
   if (metric?.value == null || verdict === 'inconclusive') return row;
   const { missing: _, ...rest } = row;
