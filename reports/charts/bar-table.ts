@@ -7,7 +7,8 @@ import type { Spec } from '../../src/analysis/results/chart.js';
 import { highest } from './axes.js';
 import { atPixels, textsAt } from './pixels.js';
 import { short, wrap } from './text.js';
-import { CHART_WIDTH, INK, LABEL_SIZE, OKABE_ITO, PADDING, textWidth, widestOf } from './theme.js';
+import { INK, LABEL_SIZE, OKABE_ITO, textWidth, widestOf } from './theme.js';
+import { contentWidth, isForPhone } from './width.js';
 
 export interface BarCell {
   /** The length of the bar, or `null` if the metric was not measured. */
@@ -33,11 +34,14 @@ export interface BarColumn {
 
 /** The largest number of columns that leaves room for the bars. */
 export const COLUMNS_MAX = 4;
-const WIDTH = CHART_WIDTH - 2 * PADDING;
 const GAP = 16;
 const LINE = 15;
 const BAR = 14;
 const NAME_LENGTH = 24;
+/** Beside wider names, in pixels, a phone has room for only one column. */
+const PHONE_NAMES_MAX = 120;
+
+type Options = Readonly<Partial<Record<'slots' | 'total' | 'nameLength' | 'nameLines', number>>>;
 
 interface Box {
   readonly left: number;
@@ -53,7 +57,27 @@ interface Box {
 export function barTable(
   names: readonly string[],
   columns: readonly BarColumn[],
-  { slots = columns.length, total = WIDTH, nameLength = NAME_LENGTH, nameLines = 2 } = {},
+  options: Options = {},
+): Spec {
+  if (!isForPhone()) return table(names, columns, options);
+  // A phone has room for two columns beside short names, so the table is divided.
+  const { nameLength = NAME_LENGTH, nameLines = 2 } = options;
+  const shorter = Math.min(nameLength, NAME_LENGTH);
+  const slots = Math.min(columns.length, widestOf(names) > PHONE_NAMES_MAX ? 1 : 2);
+  const own = {
+    ...options,
+    slots,
+    nameLength: shorter,
+    nameLines: shorter < nameLength ? 2 * nameLines : nameLines,
+  };
+  const parts = Map.groupBy(columns, (_, i) => Math.floor(i / slots)).values();
+  return { vconcat: [...parts].map((some) => table(names, some, own)) };
+}
+
+function table(
+  names: readonly string[],
+  columns: readonly BarColumn[],
+  { slots = columns.length, total = contentWidth(), nameLength = NAME_LENGTH, nameLines = 2 }: Options,
 ): Spec {
   const labels = names.map((name) => wrapped(name, nameLength, nameLines));
   const left = Math.ceil(widestOf(labels.flat())) + GAP;

@@ -3,15 +3,15 @@
 import type { Chart, Span, Spec } from '../../src/analysis/results/chart.js';
 import type { MetricResult, ReportData } from '../../src/analysis/results/result.js';
 import { highest, labelledAxis, tidy } from './axes.js';
-import { notDrawn, runFrame } from './frame.js';
+import { linesOf, notDrawn, runFrame } from './frame.js';
 import { group } from './marks.js';
 import { briefValue, MAXIMUM_REPORTED, short } from './text.js';
 import { alignAt, FAILING, INK, LABEL_SIZE, OKABE_ITO, textWidth } from './theme.js';
 import { unmeasuredText } from './unmeasured.js';
 import { type Bounded, boundsOf, intervalText, verdictTitle } from './verdicts.js';
+import { isForPhone, plotWidth } from './width.js';
 
 const ROWS_MAX = 4;
-const WIDTH = 640;
 const HEIGHT = 34;
 const COLORS = { pass: OKABE_ITO.blue, fail: FAILING, inconclusive: INK.soft };
 const VERBS = { pass: 'holds', fail: 'fails', inconclusive: 'is inconclusive' };
@@ -56,22 +56,24 @@ function domainOf({ value, ciLow, ciHigh, bound, unit }: MetricResult): Span {
 function row({ text, verdict, observed, metric }: Bounded): Spec {
   const { value, ciLow, ciHigh, bound, unit, better } = metric;
   const [low, high] = domainOf(metric);
-  const scale = labelledAxis([low, high], unit, WIDTH);
+  const width = plotWidth() + 30;
+  const scale = labelledAxis([low, high], unit, width);
   const x = { ...scale, field: 'value', axis: { ...(scale.axis as Spec), grid: false } };
   const color = COLORS[verdict];
   const shown = briefValue(metric, unit);
-  const align = alignAt(((value ?? low) - low) / (high - low), textWidth(shown, LABEL_SIZE) / WIDTH);
+  const align = alignAt(((value ?? low) - low) / (high - low), textWidth(shown, LABEL_SIZE) / width);
   const label = { type: 'text', y: 8, align, fontWeight: 'bold' };
   const why = metric.missing === undefined ? observed : unmeasuredText(metric.missing);
+  const heading = short(`${short(text, 70)} ${VERBS[verdict]}${value === null ? `: ${why}` : ''}`, 96);
   const to = { x2: { field: 'to' } };
   return {
     title: {
-      text: short(`${short(text, 70)} ${VERBS[verdict]}${value === null ? `: ${why}` : ''}`, 96),
+      text: isForPhone() ? linesOf(heading, width) : heading,
       fontWeight: 'normal',
       color: verdict === 'fail' ? FAILING : INK.text,
       offset: 4,
     },
-    width: WIDTH,
+    width,
     height: HEIGHT,
     layer: [
       ...group([{ value: bound, to: better === 'lower' ? high : low }], { x }, [

@@ -11,7 +11,8 @@ import { listed } from '../../src/kernel/text.js';
 import { inTimeUnit, tidy, valueScale } from './axes.js';
 import { byName, frame } from './frame.js';
 import { curves, group } from './marks.js';
-import { SERIES, WIDTH } from './theme.js';
+import { SERIES } from './theme.js';
+import { plotWidth } from './width.js';
 
 const TICKS = [10, 25, 50, 75, 90, 95, 99, 99.9];
 
@@ -96,7 +97,7 @@ function spec(result: CalibrationResult): Spec {
   return frame(
     result,
     { title: findingOf(result).split('. ')[0]!, subtitle },
-    { width: WIDTH, height: 320, layer },
+    { width: plotWidth(), height: 320, layer },
   );
 }
 

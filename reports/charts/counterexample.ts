@@ -7,7 +7,8 @@ import { byName, notDrawn, runFrame } from './frame.js';
 import { laneBar, laneEncoding } from './lanes.js';
 import { group } from './marks.js';
 import { seconds, shortNames } from './text.js';
-import { FAILING, widthBeside } from './theme.js';
+import { FAILING } from './theme.js';
+import { widthBeside } from './width.js';
 
 export interface Counterexample {
   /** The text of the violated expectation. */

@@ -11,12 +11,14 @@ import { type Estimate, type MetricPanel, metricPanel, type PanelRow, panelRow }
 import { unitText } from './text.js';
 import { INK, LEVELS, OKABE_ITO, SERIES } from './theme.js';
 import { isUnbounded } from './unmeasured.js';
+import { isForPhone, plotWidth } from './width.js';
 
 /** What the panels of one chart share. */
 export type Shared = Pick<MetricPanel, 'xs' | 'x' | 'markers' | 'shaded' | 'legend' | 'isScattered'>;
 
-export const HALF = { width: 272, height: 105 };
-const THIRD = { width: 150, height: 110 };
+/** The sizes of panels that stand in rows of two and three on a page. A phone has one panel less in a row. */
+export const half = () => ({ width: isForPhone() ? plotWidth() : 272, height: 105 });
+const third = () => ({ width: isForPhone() ? 140 : 150, height: 110 });
 const RESOURCES_MAX = 3;
 
 interface Line {
@@ -30,7 +32,7 @@ export const inRowsOf = (columns: number, panels: readonly Spec[]): Spec[] =>
     ? []
     : [
         {
-          columns,
+          columns: isForPhone() ? columns - 1 : columns,
           concat: [...panels],
           spacing: 12,
           resolve: { scale: { color: 'independent', shape: 'independent' } },
@@ -58,7 +60,7 @@ export function curvePanels(result: Search & Pick<LimitResult, 'hasTimedFaults'>
     return rows.some(({ value }) => value !== null)
       ? metricPanel({
           ...shared,
-          ...THIRD,
+          ...third(),
           x: { ...shared.x, axis: { ...(shared.x.axis as Spec), tickCount: 3 } },
           heading,
           title: unitText(unit),

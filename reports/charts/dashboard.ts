@@ -11,7 +11,7 @@ import type { RunEvent } from '../../src/analysis/results/phases.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { median } from '../../src/kernel/collect.js';
 import { timeAxis } from './axes.js';
-import { type Drawing, drawPanel, HEADING, labelIn, PANEL_WIDTH, valueText } from './dashboard/panel.js';
+import { type Drawing, drawPanel, headingHeight, labelIn, panelWidth, valueText } from './dashboard/panel.js';
 import { leadBound } from './expectation.js';
 import { faultBands, faultNotes, period } from './fault-bands.js';
 import { frame } from './frame.js';
@@ -19,6 +19,7 @@ import { atPixels, outlinedTextsAt, textsAt } from './pixels.js';
 import { brief, MAXIMUM_REPORTED, short } from './text.js';
 import { FAILING, INK } from './theme.js';
 import { intervalText, verdictTitle } from './verdicts.js';
+import { isForPhone } from './width.js';
 
 const HEIGHT = { first: 96, other: 42 };
 const HOVER_EVENTS_MAX = 5;
@@ -93,11 +94,11 @@ function labelOf({ kind, of, name, value }: RunEvent): string {
 
 function body(shown: Dashboard, span: Span, axisTitle: string): Spec {
   const { panels, borders_s, warmUp_s, events } = shown;
-  const xOf = (time_s: number) => Math.round((10 * PANEL_WIDTH * time_s) / span[1]) / 10;
+  const xOf = (time_s: number) => Math.round((10 * panelWidth() * time_s) / span[1]) / 10;
   const faults = faultsIn(events);
   let height = 0;
   const drawings = panels.map((panel, i) => {
-    const top = height + HEADING;
+    const top = height + headingHeight();
     height = top + (i === 0 || panels.length <= 3 ? HEIGHT.first : HEIGHT.other);
     return drawPanel(panel, { top, bottom: height, borders_s, faults, xOf });
   });
@@ -108,10 +109,10 @@ function body(shown: Dashboard, span: Span, axisTitle: string): Spec {
   const pixels = (field: string) => ({ field, type: 'quantitative', scale: null, axis: null });
   const warmUp = warmUp_s > 0 ? [{ x: 0, x2: xOf(warmUp_s), y: 0, y2: height }] : [];
   return {
-    width: PANEL_WIDTH,
+    width: panelWidth(),
     height: height + 6,
     layer: [
-      ...faultBands(faults, span, true, { width: PANEL_WIDTH, oneRun: true, marks }),
+      ...faultBands(faults, span, true, { width: panelWidth(), oneRun: true, marks }),
       ...atPixels(all('grid'), { type: 'rule', color: INK.line, opacity: 0.3 }),
       ...atPixels(all('failures'), { type: 'rect', color: FAILING, stroke: null }),
       {
@@ -133,7 +134,12 @@ function body(shown: Dashboard, span: Span, axisTitle: string): Spec {
       ...textsAt(all('subjects'), { fontWeight: 'bold' }),
       ...textsAt([
         ...all('keys'),
-        ...warmUp.map(() => ({ x: 0, y: height + 40, text: 'pale: warm-up', color: INK.soft })),
+        ...warmUp.map(() => ({
+          x: 0,
+          y: height + (isForPhone() ? 56 : 40),
+          text: 'pale: warm-up',
+          color: INK.soft,
+        })),
       ]),
       {
         data: { values: borders_s.slice(1).map((_, i) => hoverRow(shown, i)) },

@@ -3,7 +3,8 @@
 import type { Spec } from '../../src/analysis/results/chart.js';
 import { nameAxis } from './axes.js';
 import { dots, type Row } from './marks.js';
-import { OKABE_ITO, widthBeside } from './theme.js';
+import { OKABE_ITO } from './theme.js';
+import { widthBeside } from './width.js';
 
 export interface DotPanel {
   readonly rows: readonly (Row & { readonly series: string })[];

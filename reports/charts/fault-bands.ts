@@ -7,7 +7,8 @@ import { joined } from '../../src/kernel/collect.js';
 import { timeScale } from './axes.js';
 import { faultText } from './fault-text.js';
 import { seconds, short } from './text.js';
-import { INK, LABEL_SIZE, textWidth, WIDTH } from './theme.js';
+import { INK, LABEL_SIZE, textWidth } from './theme.js';
+import { plotWidth } from './width.js';
 
 /** Maximum number of lines of labels above a panel. */
 const LINES_MAX = 3;
@@ -56,7 +57,7 @@ export function timePanel(
   height: number,
   first: boolean,
   layers: readonly Spec[],
-  { width = WIDTH, oneRun = result.seeds.length === 1 }: BandOptions = {},
+  { width = plotWidth(), oneRun = result.seeds.length === 1 }: BandOptions = {},
 ): Spec {
   return {
     width,
@@ -153,7 +154,7 @@ export function faultBands(
 export function faultLabels(
   faults: readonly Fault[],
   span: Span,
-  { width = WIDTH, oneRun = false, marks = [] }: BandOptions = {},
+  { width = plotWidth(), oneRun = false, marks = [] }: BandOptions = {},
 ): Label[] {
   const seen = faultsWithin(faults, span);
   const pixel = (time_s: number) => Math.round(((time_s - span[0]) / (span[1] - span[0])) * width);

@@ -9,10 +9,14 @@ import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { faultNotes } from './fault-bands.js';
 import { counted, type Source, source } from './text.js';
-import { CHART_WIDTH, CONFIG, LABEL_SIZE, PADDING, SERIES, textWidth, WIDTH } from './theme.js';
+import { CONFIG, LABEL_SIZE, PADDING, SERIES, textWidth } from './theme.js';
+import { contentWidth, isForPhone, plotWidth, WIDTHS } from './width.js';
 
 const TITLE_SIZE = 15;
-const LINE_WIDTH = CHART_WIDTH - 2 * PADDING;
+/** A line never ends between a number and its unit, or inside a comparison. */
+const BETWEEN_WORDS = /(?<![\d<>=]|\bper) (?![<>=])/g;
+/** What fits on a page decides the title and the line under it. A phone has the same words on more lines. */
+const LINE_WIDTH = WIDTHS.page - 2 * PADDING;
 
 /** Sentences about a chart. Entries that do not apply are `false`. */
 export type Remarks = readonly (string | false)[];
@@ -41,8 +45,8 @@ export function frame(from: Source, { title, subtitle, notes = [] }: FrameOption
   return {
     $schema: 'https://vega.github.io/schema/vega-lite/v6.json',
     title: {
-      text: lines,
-      ...(line !== '' && { subtitle: [line] }),
+      text: isForPhone() ? linesOf(lines.join(' '), contentWidth(), TITLE_SIZE, 'bold') : lines,
+      ...(line !== '' && { subtitle: linesOf(line, contentWidth()) }),
       frame: 'bounds',
       fontSize: TITLE_SIZE,
       lineHeight: 20,
@@ -77,9 +81,17 @@ export function withSubtitle(spec: Spec, remark: string): Spec {
     return { ...spec, usermeta: { notes: [remark, ...usermeta.notes] } };
   return {
     ...spec,
-    title: { ...title, subtitle: [remark] },
+    title: { ...title, subtitle: linesOf(remark, contentWidth()) },
     usermeta: { notes: [...(title.subtitle ?? []), ...usermeta.notes] },
   };
+}
+
+/** Breaks a text into lines of at most `width` pixels. */
+export function linesOf(text: string, width: number, size = LABEL_SIZE, weight?: 'bold'): string[] {
+  if (text === '') return [];
+  const fits = (start: string) => textWidth(start, size, weight) <= width;
+  const first = longestStart(text, BETWEEN_WORDS, fits) || longestStart(text, /./gu, fits) || text;
+  return [first, ...linesOf(text.slice(first.length).trim(), width, size, weight)];
 }
 
 const present = (remarks: Remarks): string[] =>
@@ -99,21 +111,21 @@ function longestStart(text: string, separator: RegExp, fits: (start: string) => 
  */
 export function fitTitle(title: string): { lines: string[]; rest: string | false } {
   const fits = (text: string) => textWidth(text, TITLE_SIZE, 'bold') <= LINE_WIDTH;
-  const linesOf = (text: string): string[] => {
+  const twoLines = (text: string): string[] => {
     if (fits(text)) return [text];
-    // A line ends at a clause if possible, and never between a number and its unit.
+    // A line ends at a clause if possible.
     const clause = longestStart(text, /(?<=[,:;]) /g, fits);
     const first =
       clause !== '' && fits(text.slice(clause.length + 1))
         ? clause
-        : longestStart(text, /(?<!\d) /g, fits) || longestStart(text, /./gu, fits);
+        : longestStart(text, BETWEEN_WORDS, fits) || longestStart(text, /./gu, fits);
     return [first, text.slice(first.length).trim()];
   };
-  const head = longestStart(title, /[;.:] /g, (text) => linesOf(text).every(fits));
-  if (head === title) return { lines: linesOf(title), rest: false };
+  const head = longestStart(title, /[;.:] /g, (text) => twoLines(text).every(fits));
+  if (head === title) return { lines: twoLines(title), rest: false };
   const sentence = (text: string) => (/[.?]$/.test(text) ? text : `${text}.`);
-  if (head !== '') return { lines: linesOf(head), rest: sentence(title.slice(head.length + 2)) };
-  const [first, second] = linesOf(title);
+  if (head !== '') return { lines: twoLines(head), rest: sentence(title.slice(head.length + 2)) };
+  const [first, second] = twoLines(title);
   return {
     lines: [first!, `${longestStart(second!, /./gu, (text) => fits(`${text}…`))}…`],
     rest: sentence(title),
@@ -149,6 +161,6 @@ export const byName = (
 function legendOf(names: readonly string[], title: string | null): Spec | null {
   if (names.length < 2) return null;
   const widest = names.reduce((max, name) => Math.max(max, textWidth(name, LABEL_SIZE)), 0) + 30;
-  const columns = Math.max(1, Math.floor((WIDTH - textWidth(title ?? '', LABEL_SIZE)) / widest));
+  const columns = Math.max(1, Math.floor((plotWidth() - textWidth(title ?? '', LABEL_SIZE)) / widest));
   return columns < 4 && columns < names.length ? { title, columns } : { title };
 }

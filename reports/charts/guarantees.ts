@@ -12,7 +12,8 @@ import { designsOf, type ExpectationGrid, expectationGrid, findingAt } from './e
 import { frame, notDrawn, stacked } from './frame.js';
 import { atPixels, colorKey, textsAt } from './pixels.js';
 import { counted, listed, short, shortNames, wrap } from './text.js';
-import { CHART_WIDTH, LABEL_SIZE, PADDING, textWidth, widestOf } from './theme.js';
+import { LABEL_SIZE, textWidth, widestOf } from './theme.js';
+import { contentWidth, isForPhone } from './width.js';
 
 /**
  * The cell colours. They are light enough for dark text, and distinguishable in greyscale, where violations are
@@ -87,10 +88,7 @@ function spec(result: SweepResult): Spec {
   const designs = designsOf(grid).slice(0, DESIGNS_MAX);
   const left = Math.ceil(widestOf(shortNames(designs, NAME_MAX))) + GAP;
   const cellOf = (tables: number) =>
-    Math.min(
-      CELL_MAX,
-      Math.floor(((CHART_WIDTH - 2 * PADDING - left + GAP) / tables - GAP) / expectations.length),
-    );
+    Math.min(CELL_MAX, Math.floor(((contentWidth() - left + GAP) / tables - GAP) / expectations.length));
   // If the tables of the conditions do not fit side by side, merge them and identify each condition by a letter.
   const isMerged = blocks.length > 1 && cellOf(blocks.length) < CELL_MIN;
   const initials = blocks.map(({ title }) => title.slice(0, 1).toUpperCase());
@@ -119,7 +117,8 @@ function spec(result: SweepResult): Spec {
   ];
   const notes = [notDrawn(designsOf(grid).length - designs.length, 'more variant')];
   const legend = { width: 1, height: 8, view: { stroke: null }, layer: colorKey(key, 0, 2) };
-  const body = draw(tables, expectations, designs, left, cellOf(tables.length));
+  const cell = cellOf(tables.length);
+  const body = draw(tables, expectations, designs, left, isForPhone() ? Math.max(CELL_MIN, cell) : cell);
   return frame(result, { title: finding(result), subtitle, notes }, stacked([body, legend]));
 }
 

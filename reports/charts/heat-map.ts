@@ -15,8 +15,9 @@ import { type Combination, type HeatView, heatView, ordinals } from './heat-view
 import { atPixels, colorKey } from './pixels.js';
 import { levelName, subjectName } from './sweep-times.js';
 import { parameterTitle } from './sweep-variants.js';
-import { counted, listed, number, quantity, shortNames } from './text.js';
-import { CHART_WIDTH, INK, LABEL_SIZE, PADDING, textWidth, widestOf } from './theme.js';
+import { brief, counted, listed, number, quantity, shortNames } from './text.js';
+import { INK, LABEL_SIZE, textWidth, widestOf } from './theme.js';
+import { contentWidth } from './width.js';
 
 const FILLS = { within: '#d6ecf7', over: '#f8cdb4', overloaded: '#e8915c', empty: '#f1f1f1' };
 /** Values that span more than this factor get a logarithmic scale. */
@@ -67,7 +68,7 @@ function finding(result: SweepResult): string {
     return `The ${nameOf(view)} is below ${quantity(limit, 'ms')} in ${count('within')} of ${all.length} combinations`;
   if (count('overloaded') > 0) return `${count('overloaded')} of ${all.length} combinations are saturated`;
   const values = scaledValues(view);
-  return `The ${nameOf(view)} ranges from ${quantity(values[0]!, 'ms')} to ${quantity(values.at(-1)!, 'ms')}`;
+  return `The ${nameOf(view)} ranges from ${brief(values[0]!, 'ms')} to ${brief(values.at(-1)!, 'ms')}`;
 }
 
 function spec(result: SweepResult): Spec {
@@ -82,7 +83,7 @@ function spec(result: SweepResult): Spec {
       24,
     ),
   ) as [string[], string[]];
-  const width = Math.floor(CHART_WIDTH - 2 * PADDING - 36 - widestOf(rows));
+  const width = Math.floor(contentWidth() - 36 - widestOf(rows));
   const height = Math.max(ROW_MIN * rows.length, Math.min(HEIGHT, ROW_MAX * rows.length));
   const cell = { width: width / columns.length, height: height / rows.length };
   const { color, dark } = colorScale(view);

@@ -9,7 +9,8 @@ import { nameAxis } from './axes.js';
 import { type CellRow, cells, lightToDark } from './cells.js';
 import { frame, sentences } from './frame.js';
 import { counted, percent, short, shortNames } from './text.js';
-import { CHART_WIDTH, LABEL_SIZE, textWidth, widestOf, widthBeside } from './theme.js';
+import { LABEL_SIZE, textWidth, widestOf } from './theme.js';
+import { contentWidth, isForPhone, widthBeside } from './width.js';
 
 const NEVER = '#f1f1f1';
 const ANY = 'any run';
@@ -82,9 +83,12 @@ function spec(result: HuntResult): Spec {
   // The names get the room that the cells leave. A character is about 6.3 pixels wide.
   const names = shortNames(
     texts,
-    Math.max(36, Math.floor((CHART_WIDTH - 40 - CELL_MIN * kinds.length) / 6.3)),
+    Math.max(36, Math.floor((contentWidth() - 16 - CELL_MIN * kinds.length) / 6.3)),
   );
-  const width = Math.min(widthBeside(names), CELL_MAX * kinds.length);
+  const width = Math.min(
+    Math.max(widthBeside(names), isForPhone() ? CELL_MIN * kinds.length : 0),
+    CELL_MAX * kinds.length,
+  );
   const rows = rowsOf(shown, names, result);
   const fits = rows.every(({ text }) => textWidth(text, LABEL_SIZE) <= width / kinds.length - 2);
   const encoding = {

@@ -12,7 +12,8 @@ import { byName, runFrame } from './frame.js';
 import { type LaneRow, laneBar, laneEncoding } from './lanes.js';
 import { group } from './marks.js';
 import { atMost, capital, counted, number, seconds, shortNames } from './text.js';
-import { INK, LABEL_SIZE, OKABE_ITO, SERIES, textWidth, WIDTH, widthBeside } from './theme.js';
+import { INK, LABEL_SIZE, OKABE_ITO, SERIES, textWidth } from './theme.js';
+import { plotWidth, widthBeside } from './width.js';
 
 type Point = RunDetail['series'][number];
 
@@ -179,7 +180,7 @@ function layersOf(
 /** Returns all points if they fit. Otherwise keeps, for each node and pixel, the value that lasted longest. */
 function visible(rows: readonly Point[], [from, to]: Span): Point[] {
   if (rows.length <= POINTS_MAX) return [...rows];
-  const perSecond = WIDTH / (to - from);
+  const perSecond = plotWidth() / (to - from);
   const byPixel = new Map<string, Point>();
   for (const row of rows) {
     const pixel = `${row.node} ${Math.floor((row.from_s - from) * perSecond)}`;

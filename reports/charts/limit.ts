@@ -14,7 +14,8 @@ import { searchPanels } from './search-panel.js';
 import { loadText } from './search-text.js';
 import { bottleneckTexts, lastSteps, metricName, sizing, sizingHeadline, sloText } from './sizing.js';
 import { collapseOf, outcomeText, stabilityFinding, triggerName } from './stability-text.js';
-import { INK, OKABE_ITO, WIDTH } from './theme.js';
+import { INK, OKABE_ITO } from './theme.js';
+import { isForPhone, plotWidth } from './width.js';
 
 const RESOURCES_MAX = 3;
 const HEIGHT = 84;
@@ -62,7 +63,10 @@ function spec(result: LimitResult): Spec {
           text === lead || (isBusiestLead && text === busiestText(result)) ? [] : [`${text}.`],
         ),
     },
-    stacked([...search, ...(below.length > 0 ? [{ hconcat: below, spacing: GAP }] : [])]),
+    stacked([
+      ...search,
+      ...(below.length > 0 ? [{ [isForPhone() ? 'vconcat' : 'hconcat']: below, spacing: GAP }] : []),
+    ]),
   );
 }
 
@@ -73,7 +77,7 @@ const atAnswer = (result: LimitResult): string =>
 /** The confirmed bottleneck comes first, because it need not be the busiest resource. */
 function resourcePanel(result: LimitResult): Spec[] {
   const { resources, bottleneck = [], hasTimedFaults } = result;
-  const isBeside = shownTrials(result).length > 0;
+  const isBeside = shownTrials(result).length > 0 && !isForPhone();
   const confirmed = (isBottleneck(bottleneck) ? bottleneck : []).flatMap(
     (factor) =>
       resources.find(
@@ -83,7 +87,7 @@ function resourcePanel(result: LimitResult): Spec[] {
   const rows = [...new Set([...confirmed, ...resources])].slice(0, RESOURCES_MAX);
   const colorOf = (row: Resource) => (confirmed.includes(row) ? OKABE_ITO.vermillion : OKABE_ITO.blue);
   if (rows.length === 0) return [];
-  const width = isBeside ? RESOURCES_WIDTH : WIDTH;
+  const width = isBeside ? RESOURCES_WIDTH : plotWidth();
   const bar = (i: number, share: number) => ({
     x: 0,
     x2: Math.round(share * width),
@@ -137,8 +141,8 @@ const shownTrials = ({ stability, curve }: LimitResult): readonly TrialResult[] 
 function trialPanels(result: LimitResult): Spec[] {
   const { resources } = result;
   const trials = shownTrials(result);
-  const room = WIDTH - (resources.length > 0 && !result.curve?.length ? RESOURCES_WIDTH + GAP : 0);
-  const width = Math.floor((room + GAP) / trials.length) - GAP;
+  const room = plotWidth() - (resources.length > 0 && !result.curve?.length ? RESOURCES_WIDTH + GAP : 0);
+  const width = isForPhone() ? plotWidth() : Math.floor((room + GAP) / trials.length) - GAP;
   // The key needs room above the usual load.
   const top = highest(
     trials.flatMap(({ windows }) => [
@@ -149,11 +153,12 @@ function trialPanels(result: LimitResult): Spec[] {
   const hasFailures = trials.some(({ windows }) => windows.some((each) => each.failed_per_s > 0));
   return trials.map((trial, i) => {
     const { windows, from_s, size_s } = trial;
+    const hasAxis = i === 0 || isForPhone();
     const encoding = {
       x: timeAxis([windows[0]?.time_s ?? 0, windows.at(-1)?.time_s || 1], 'time_s', 'time', 4),
       y: {
         ...metricsUpTo(top, null),
-        axis: { title: i === 0 ? 'per s' : null, labels: i === 0, ticks: i === 0, tickCount: 3 },
+        axis: { title: hasAxis ? 'per s' : null, labels: hasAxis, ticks: hasAxis, tickCount: 3 },
       },
     };
     const step = { interpolate: 'step-after' };

@@ -3,7 +3,8 @@
 import type { Spec } from '../../src/analysis/results/chart.js';
 import { colorIn } from './cells.js';
 import { group } from './marks.js';
-import { WIDTH, widestOf } from './theme.js';
+import { widestOf } from './theme.js';
+import { PLOT_WIDTH_MIN, plotWidth } from './width.js';
 
 const LINE_HEIGHT = 15;
 const INDENT = 20;
@@ -18,7 +19,9 @@ export interface LineEnd {
 
 /** The width that remains for a panel with these labels on its right. */
 export const widthBefore = (names: readonly string[]): number =>
-  names.length === 0 ? WIDTH : Math.floor(WIDTH + 6 - INDENT - widestOf(names));
+  names.length === 0
+    ? plotWidth()
+    : Math.max(PLOT_WIDTH_MIN, Math.floor(plotWidth() + 6 - INDENT - widestOf(names)));
 
 /** Draws the labels as near to the ends of their lines as is possible without overlaps. */
 export function lineLabels(ends: readonly LineEnd[], width: number, height: number): Spec[] {

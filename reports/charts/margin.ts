@@ -9,7 +9,8 @@ import { group } from './marks.js';
 import { atPixels, outlinedTextsAt, pixelOn, textsAt } from './pixels.js';
 import { loadText } from './search-text.js';
 import { marginText, shedText, triggerName } from './stability-text.js';
-import { INK, OKABE_ITO, SERIES, WIDTH } from './theme.js';
+import { INK, OKABE_ITO, SERIES } from './theme.js';
+import { plotWidth } from './width.js';
 
 const HEIGHT = 260;
 /** The room above the curves, for the names of the regions. */
@@ -56,7 +57,7 @@ function spec(result: LimitResult): Spec {
   const scale = { domain: names };
   const color = { field: 'series', type: 'nominal', scale: { ...scale, range: [...SERIES] }, legend };
   const shape = { field: 'series', type: 'nominal', scale, legend };
-  const pixelOf = (load: number) => Math.min(WIDTH, pixelOn(x, load, WIDTH));
+  const pixelOf = (load: number) => Math.min(plotWidth(), pixelOn(x, load, plotWidth()));
   const own = pixelOf(stated);
   const layer = [
     ...regions(result, pixelOf, tested === held),
@@ -85,7 +86,7 @@ function spec(result: LimitResult): Spec {
   return frame(
     result,
     { title: marginText(result)!, subtitle: [shed !== undefined && `${shed}.`], notes },
-    { width: WIDTH, height: HEIGHT, layer },
+    { width: plotWidth(), height: HEIGHT, layer },
   );
 }
 
@@ -101,7 +102,7 @@ function regions({ stability }: LimitResult, pixelOf: (load: number) => number, 
     {
       text: isLimit ? 'overloaded' : 'not tested',
       x: to,
-      x2: WIDTH,
+      x2: plotWidth(),
       color: isLimit ? OKABE_ITO.vermillion : INK.line,
     },
   ].filter(({ x, x2 }) => x2 > x);

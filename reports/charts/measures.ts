@@ -6,9 +6,11 @@ import { highest, inTimeUnit, logTicks, shareAxis, spreadsWidely, tidy, unitAxis
 import { dotPanel } from './dot-panel.js';
 import { byName, notDrawn, runFrame } from './frame.js';
 import { group, metricsIn } from './marks.js';
+import { pixelOn } from './pixels.js';
 import { brief, capital, short, shortNames } from './text.js';
-import { SERIES, widthBeside } from './theme.js';
+import { alignAt, LABEL_SIZE, SERIES, textWidth } from './theme.js';
 import { type Bounded, boundsOf, verdictTitle } from './verdicts.js';
+import { widthBeside } from './width.js';
 
 const PANELS_MAX = 2;
 
@@ -91,7 +93,10 @@ function spec(data: ReportData): Spec {
       : distribution(rows.filter(isOnCurve), x, width, drawn.length > 1 ? 130 : 250);
     return {
       ...panel,
-      layer: [...(panel.layer as Spec[]), ...bounds.slice(0, 1).flatMap((bound) => boundRule(bound, x))],
+      layer: [
+        ...(panel.layer as Spec[]),
+        ...bounds.slice(0, 1).flatMap((bound) => boundRule(bound, x, width)),
+      ],
     };
   });
   const unmet = boundsOn(data, drawn[0]!).filter(({ verdict }) => verdict !== 'pass');
@@ -124,11 +129,14 @@ function distribution(rows: Rows, x: Spec, width: number, height: number): Spec 
   return { width, height, layer: group(values, encoding, [{ mark: { type: 'line' } }]) };
 }
 
-const boundRule = ({ text, metric }: Bounded, x: Spec): Spec[] =>
-  group([{ bound: metric.bound }], { x: { ...x, field: 'bound' } }, [
+function boundRule({ text, metric }: Bounded, x: Spec, width: number): Spec[] {
+  const label = short(text, 50);
+  const align = alignAt(pixelOn(x, metric.bound, width) / width, textWidth(label, LABEL_SIZE) / 2 / width);
+  return group([{ bound: metric.bound }], { x: { ...x, field: 'bound' } }, [
     { mark: { type: 'rule', style: 'bound' } },
-    { mark: { type: 'text', text: short(text, 50), align: 'right', baseline: 'bottom', y: -3 } },
+    { mark: { type: 'text', text: label, align, baseline: 'bottom', y: -3 } },
   ]);
+}
 
 /** States the main finding, such as `Median election time: 180 ms for db, 210 ms for log`. With many groups, it gives the range. */
 function finding(rows: Rows): string {

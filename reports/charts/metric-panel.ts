@@ -10,8 +10,9 @@ import { byName } from './frame.js';
 import { curves, dots, group, metricsIn, type Row } from './marks.js';
 import { type Labelled, type Plot, panelLabels } from './panel-labels.js';
 import { dodged, outlinedTextsAt, pixelOn } from './pixels.js';
-import { LABEL_SIZE, OKABE_ITO, SERIES, textWidth, WIDTH, widestOf } from './theme.js';
+import { LABEL_SIZE, OKABE_ITO, SERIES, textWidth, widestOf } from './theme.js';
 import { bandLabelBoxes, type Place, unmeasuredBands } from './unmeasured.js';
+import { plotWidth } from './width.js';
 
 export type PanelRow = Row & {
   readonly series: string;
@@ -85,8 +86,8 @@ export interface MetricPanel extends Labelled {
 }
 
 const SHAPES = ['circle', 'square', 'triangle-up', 'diamond', 'cross', 'triangle-down', 'triangle-right'];
-/** Longer labels, in pixels, would leave too little room for the curves. */
-const LABEL_MAX = 180;
+/** Labels that take a larger share of the width would leave too little room for the curves. */
+const LABEL_SHARE_MAX = 180 / 610;
 
 /** A name that is only a number needs the name of its parameter. */
 const labelOf = (name: string, legend: string | null): string =>
@@ -95,11 +96,11 @@ const labelOf = (name: string, legend: string | null): string =>
 /** The room on the right of a panel for the labels of its curves, or 0 if they have none. */
 function labelRoom(names: readonly string[], legend: string | null): number {
   const widest = highest(names.map((name) => textWidth(labelOf(name, legend), LABEL_SIZE, 'bold')));
-  return names.length < 2 || widest > LABEL_MAX ? 0 : Math.ceil(widest);
+  return names.length < 2 || widest > LABEL_SHARE_MAX * plotWidth() ? 0 : Math.ceil(widest);
 }
 
 export const curveWidth = (names: readonly string[], legend: string | null): number =>
-  WIDTH - labelRoom(names, legend);
+  plotWidth() - labelRoom(names, legend);
 
 export function metricPanel(given: MetricPanel): Spec {
   const panel = withinRange(given);

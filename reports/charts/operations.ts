@@ -12,7 +12,8 @@ import { byName, type Remarks, runFrame } from './frame.js';
 import { type LaneRow, laneBar, laneEncoding } from './lanes.js';
 import { group } from './marks.js';
 import { counted, endingOf, operationText, processName, seconds, short, shortNames } from './text.js';
-import { FAILING, INK, OUTCOMES, WIDTH, widthBeside } from './theme.js';
+import { FAILING, INK, OUTCOMES } from './theme.js';
+import { plotWidth, widthBeside } from './width.js';
 
 const BARS_MAX = 400;
 /** The maximum number of operations to draw. Beyond it, they are sampled. */
@@ -214,7 +215,7 @@ function laneRows(
   lanes: readonly string[],
   span: Span,
 ): Spec[] {
-  const thinnest = ((span[1] - span[0]) * THINNEST_PX) / WIDTH;
+  const thinnest = ((span[1] - span[0]) * THINNEST_PX) / plotWidth();
   const values = rows.map((row): Bar => {
     const it = bar(row, laneOf.get(processName(row))!, span);
     return { ...it, to_s: Math.max(it.to_s, Math.min(span[1], it.from_s + thinnest)) };

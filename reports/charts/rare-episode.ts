@@ -9,7 +9,8 @@ import { rareText } from '../follow-up-text.js';
 import { highest, unitAxis } from './axes.js';
 import { frame, stacked } from './frame.js';
 import { capital } from './text.js';
-import { INK, OKABE_ITO, WIDTH } from './theme.js';
+import { INK, OKABE_ITO } from './theme.js';
+import { plotWidth } from './width.js';
 
 const PANEL_HEIGHT = 110;
 
@@ -58,7 +59,7 @@ function panel(values: readonly Point[], name: string, unit: string, color: stri
   };
   const y = { field: 'value', ...unitAxis([0, top], name, unit, PANEL_HEIGHT) };
   return {
-    width: WIDTH,
+    width: plotWidth(),
     height: PANEL_HEIGHT,
     layer: [
       { data: { values }, mark: { type: 'line', interpolate: 'step-after', color }, encoding: { x, y } },

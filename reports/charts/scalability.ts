@@ -13,7 +13,8 @@ import { dots, group, has, type Row } from './marks.js';
 import { outlinedTextsAt, pixelOn } from './pixels.js';
 import { parameterTitle } from './sweep-variants.js';
 import { number, quantity, short } from './text.js';
-import { INK, OKABE_ITO, WIDTH } from './theme.js';
+import { INK, OKABE_ITO } from './theme.js';
+import { plotWidth } from './width.js';
 
 const PANELS_MAX = 4;
 
@@ -113,13 +114,13 @@ function panel({ fit, parameter, rows }: Drawing, count: number, last: boolean):
   const height = count > 1 ? 140 : 280;
   const place = (text: string, at: { x: number; value: number }, dx: number, dy: number) => ({
     text,
-    x: pixelOn(x, at.x, WIDTH) + dx,
+    x: pixelOn(x, at.x, plotWidth()) + dx,
     y: height - pixelOn(y, at.value, height) + dy,
   });
   const isEarly = reach < (low + high) / 2;
   return {
     ...(count > 1 && { title: fit.of }),
-    width: WIDTH,
+    width: plotWidth(),
     height,
     layer: [
       ...group(reach > low ? ideal : [], encoding, [

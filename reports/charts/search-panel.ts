@@ -6,7 +6,7 @@ import type { MetricResult } from '../../src/analysis/results/result.js';
 import type { CurvePoint } from '../../src/analysis/results/study.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
 import { highest, isLogAxis, metricsUpTo, sweptAxis } from './axes.js';
-import { curvePanels, HALF, inRowsOf, type Shared } from './curve-panels.js';
+import { curvePanels, half, inRowsOf, type Shared } from './curve-panels.js';
 import { byName } from './frame.js';
 import { group } from './marks.js';
 import { asDrawn, type Estimate, metricPanel, panelRow } from './metric-panel.js';
@@ -15,7 +15,8 @@ import { crossingOf, estimateIn, loadText } from './search-text.js';
 import { briefReason } from './step-text.js';
 import { parameterTitle } from './sweep-variants.js';
 import { brief, briefValue, quantity, short, unitText } from './text.js';
-import { INK, OKABE_ITO, WIDTH } from './theme.js';
+import { INK, OKABE_ITO } from './theme.js';
+import { plotWidth } from './width.js';
 
 export const VERDICTS = {
   pass: { label: 'meets the SLO', color: OKABE_ITO.blue, shape: 'circle' },
@@ -75,11 +76,15 @@ export function searchPanels(
   const unlabelled = { ...shared, markers: markers.map(({ label: _, ...line }) => line) };
   const [deciding, ...others] = criteriaOf(result, shown, metric);
   return [
-    criterionPanel(deciding!, drawn, { ...shared, width: WIDTH, height }, result),
+    criterionPanel(deciding!, drawn, { ...shared, width: plotWidth(), height }, result),
     ...inRowsOf(
       2,
       others.map((each) =>
-        criterionPanel(each, drawn, { ...unlabelled, ...HALF, ...(others.length === 1 && { width: WIDTH }) }),
+        criterionPanel(each, drawn, {
+          ...unlabelled,
+          ...half(),
+          ...(others.length === 1 && { width: plotWidth() }),
+        }),
       ),
     ),
     ...inRowsOf(3, curvePanels(result, unlabelled)),
@@ -120,7 +125,7 @@ export function scatterPanel(
   return criterionPanel(
     criteriaOf(result, steps, metric)[0]!,
     steps,
-    { ...shared, width: WIDTH, height },
+    { ...shared, width: plotWidth(), height },
     result,
   );
 }
@@ -171,7 +176,7 @@ function rangeOf({ bound, better, unit, text, at }: Criterion, points: readonly 
 function criterionPanel(
   criterion: Criterion,
   points: readonly Measured[],
-  shared: Shared & typeof HALF,
+  shared: Shared & ReturnType<typeof half>,
   result?: Search,
 ): Spec {
   const { name, unit, bound, at } = criterion;
@@ -241,12 +246,16 @@ function verdictMarks(
 }
 
 /** Labels the chosen value and the next cheaper one. */
-function annotationsOf(result: Search): NonNullable<Labelled['annotations']> {
+function annotationsOf(result: Searched): NonNullable<Labelled['annotations']> {
   const { answer, nextCheaper, parameter, unit } = result;
   return [answer, result.curve && nextCheaper?.verdict !== 'fail' ? null : nextCheaper].flatMap((step) => {
     if (step?.value == null) return [];
     const verdict = { pass: 'passes', fail: 'fails', inconclusive: 'is inconclusive' }[step.verdict];
-    const label = `${quantity(step.number, parameter.unit ?? 'count')} ${verdict}: ${short(briefReason(step, result) ?? briefValue(step, unit), 44)}`;
+    const tested =
+      parameter.path === 'load'
+        ? loadText(result, step.number)
+        : quantity(step.number, parameter.unit ?? 'count');
+    const label = `${tested} ${verdict}: ${short(briefReason(step, result) ?? briefValue(step, unit), 44)}`;
     return { x: step.number, y: asDrawn(step.value, unit), label };
   });
 }

@@ -5,9 +5,9 @@ import { highest, metricsUpTo, valueScale, withReadableTimes } from './axes.js';
 import { curves, group, metricsIn } from './marks.js';
 import type { MetricPanel } from './metric-panel.js';
 import { shortNames } from './text.js';
-import { INK, OKABE_ITO, WIDTH } from './theme.js';
+import { INK, OKABE_ITO } from './theme.js';
+import { isForPhone, plotWidth } from './width.js';
 
-const COLUMNS = 4;
 const GAP = 14;
 const TICKS_MAX = 3;
 const NAME_LENGTH = 23;
@@ -22,6 +22,7 @@ export function smallMultiples(panel: MetricPanel): Spec {
   const y = withReadableTimes(
     panel.log ? valueScale(metrics, title, true) : metricsUpTo(highest(metrics), title),
   );
+  const columns = isForPhone() ? 2 : 4;
   const { title: unit } = y.axis as Spec;
   // A series without a value has no panel.
   const drawn = names.filter((name) => rows.some(({ series, value }) => series === name && value !== null));
@@ -30,8 +31,8 @@ export function smallMultiples(panel: MetricPanel): Spec {
   const step = Math.max(1, Math.ceil((xs.length - 1) / (TICKS_MAX - 1)));
   const values = xs.filter((_, i) => (xs.length - 1 - i) % step === 0);
   const cell = (name: string, place: number): Spec => {
-    const first = place % COLUMNS === 0;
-    const last = place + COLUMNS >= drawn.length;
+    const first = place % columns === 0;
+    const last = place + columns >= drawn.length;
     const encoding = {
       x: small(x, last, {
         values,
@@ -42,8 +43,8 @@ export function smallMultiples(panel: MetricPanel): Spec {
     const [own, others] = [true, false].map((is) => rows.filter(({ series }) => (series === name) === is));
     const grey = { type: 'line', strokeWidth: 1, color: INK.line, opacity: 0.35 };
     return {
-      title: { text: labels[place]!, fontWeight: 'normal', offset: 3, limit: WIDTH / COLUMNS - 4 },
-      width: Math.floor((WIDTH - (COLUMNS - 1) * GAP) / COLUMNS),
+      title: { text: labels[place]!, fontWeight: 'normal', offset: 3, limit: plotWidth() / columns - 4 },
+      width: Math.floor((plotWidth() - (columns - 1) * GAP) / columns),
       height: 64,
       layer: [
         ...group(others!, encoding, [
@@ -56,7 +57,7 @@ export function smallMultiples(panel: MetricPanel): Spec {
   };
   return {
     title: { text: heading === undefined ? `${unit}` : unit ? `${heading} (${unit})` : heading, offset: 10 },
-    columns: COLUMNS,
+    columns,
     // Ignores the size of axis labels, so that panels are aligned.
     bounds: 'flush',
     // Leaves space between rows for panel names and axis labels.

@@ -10,10 +10,11 @@ import type { Failure, ReportData } from '../../src/analysis/results/result.js';
 import { runFrame } from './frame.js';
 import { group, type Row } from './marks.js';
 import { counted } from './text.js';
-import { CHART_WIDTH, FAILING, INK, LABEL_SIZE, OKABE_ITO, PADDING, textWidth } from './theme.js';
+import { FAILING, INK, LABEL_SIZE, OKABE_ITO, textWidth } from './theme.js';
+import { contentWidth } from './width.js';
 
-const WIDTH = CHART_WIDTH - 2 * PADDING;
-const LANES_WIDTH_MAX = 250;
+/** The share of the width that the lanes take at most. */
+const LANES_SHARE = 250 / 676;
 const LANE_WIDTH_MAX = 56;
 const LINE = 15;
 const GAP = 9;
@@ -31,7 +32,7 @@ export const chainedOf = ({ detail: { failure, violated = [] } }: ReportData): F
 
 export function chainSpec(data: ReportData, { title, chain = [] }: Failure): Spec {
   const nodes = nodesIn(chain);
-  const lane = Math.min(LANE_WIDTH_MAX, LANES_WIDTH_MAX / nodes.length);
+  const lane = Math.min(LANE_WIDTH_MAX, (LANES_SHARE * contentWidth()) / nodes.length);
   const xOf = (node: string) => (nodes.indexOf(node) + 0.5) * lane;
   const left = nodes.length * lane + GAP;
   // Names that are wider than a lane stand on several levels.
@@ -40,7 +41,7 @@ export function chainSpec(data: ReportData, { title, chain = [] }: Failure): Spe
   // The first name moves to the right, so that it stays inside the chart.
   const levels = Math.ceil((widest + 4 + Math.max(0, widest - lane) / 2) / lane);
   const top = levels * LINE + GAP;
-  const { rows, height } = rowsOf(chain, WIDTH - left, top + GAP);
+  const { rows, height } = rowsOf(chain, contentWidth() - left, top + GAP);
   const { texts, points, rules } = marksIn(height);
   const drawn = arrowsOf(chain, rows, xOf);
   const circles = (isShown: (step: Chain[number]) => boolean) =>
@@ -108,7 +109,7 @@ export function chainSpec(data: ReportData, { title, chain = [] }: Failure): Spe
   ];
   const subtitle = ['Time runs downwards. Orange messages are delayed, and a cross marks a lost message.'];
   const heading = `${title}; ${counted(chain.length, 'step')} ${chain.length === 1 ? 'leads' : 'lead'} to the violation`;
-  return runFrame(data, { title: heading, subtitle, oneRun: true }, { width: WIDTH, height, layer });
+  return runFrame(data, { title: heading, subtitle, oneRun: true }, { width: contentWidth(), height, layer });
 }
 
 function nodesIn(chain: Chain): string[] {
@@ -123,7 +124,7 @@ function nodesIn(chain: Chain): string[] {
 function marksIn(height: number) {
   const scale = (size: number) => ({ domain: [0, size], range: [0, size], nice: false, zero: false });
   const at = {
-    x: { field: 'x', type: 'quantitative', scale: scale(WIDTH), axis: null },
+    x: { field: 'x', type: 'quantitative', scale: scale(contentWidth()), axis: null },
     y: { field: 'y', type: 'quantitative', scale: scale(height), axis: null },
   };
   const span = { ...at, x2: { field: 'x2' }, y2: { field: 'y2' } };

@@ -11,7 +11,7 @@ import { type Arrow, arrows, type Grid, medianLatency, nearest } from './space-t
 import { CHAIN_HOW_TO_READ, chainedOf, chainSpec } from './space-time-chain.js';
 import { diagram } from './space-time-layers.js';
 import { atMost, counted, number, seconds, shortNames } from './text.js';
-import { widthBeside } from './theme.js';
+import { widthBeside } from './width.js';
 
 const MESSAGES_MAX = 160;
 const NODES_MAX = 14;

@@ -27,8 +27,9 @@ import {
   unitOf,
 } from './sweep-view.js';
 import { capital, counted, listed, unitText, withUnit } from './text.js';
-import { LEVELS, SERIES, WIDTH } from './theme.js';
+import { LEVELS, SERIES } from './theme.js';
 import { unmeasuredText } from './unmeasured.js';
+import { isForPhone, plotWidth } from './width.js';
 
 /** The height of all panels together, and the least height of one, which the error rate gets. */
 const HEIGHT = 300;
@@ -110,7 +111,7 @@ function specOf(view: SweepView, title: string): Spec {
   const names = rows.map(({ name }) => name);
   const body = [
     ...(axis === undefined ? [] : curvePanels(view, curves)),
-    ...(rows.length > 0 ? [barTable(names, columns, axis && { total: WIDTH })] : []),
+    ...(rows.length > 0 ? [barTable(names, columns, axis && { total: plotWidth() })] : []),
   ];
   const subtitle = [sentences(...curveMarks(view, curves)), barMarks(columns)];
   return frame(result, { title, subtitle, notes: notesOf(view) }, stacked(body));
@@ -151,7 +152,7 @@ function curvePanels(view: SweepView, variants: readonly Variant[]): Spec[] {
       height: isErrors ? HEIGHT_MIN : Math.max(HEIGHT_MIN, Math.round(height)),
       x: horizontalAxis(view, isLast),
       // One legend serves all panels, and the error rate has no room for labels.
-      isUnlabelled: variants.length > 1 && (shared.width === WIDTH ? !isLast : isErrors),
+      isUnlabelled: variants.length > 1 && (shared.width === plotWidth() ? !isLast : isErrors),
     };
     if (main.curvesBy !== undefined) return facetGrid(view, panels[i]!, panel);
     return variants.length > SERIES.length ? smallMultiples(panel) : metricPanel(panel);
@@ -206,7 +207,7 @@ function contentOf(view: SweepView, metrics: readonly Metric[], variants: readon
 /** Repeats a panel for each facet, side by side. */
 function facetGrid(view: SweepView, metrics: readonly Metric[], panel: MetricPanel): Spec {
   const facets = view.facets.slice(0, FACETS_MAX);
-  const columns = facets.length === 4 ? 2 : Math.min(3, facets.length);
+  const columns = isForPhone() ? 1 : facets.length === 4 ? 2 : Math.min(3, facets.length);
   const concat = facets.map(({ name, variants }, i) =>
     metricPanel({
       ...panel,
@@ -217,7 +218,7 @@ function facetGrid(view: SweepView, metrics: readonly Metric[], panel: MetricPan
       ...(i < facets.length - columns && { x: horizontalAxis(view, false) }),
       ...(facets.length > 1 && {
         heading: name,
-        width: Math.floor((WIDTH + AXIS_WIDTH) / columns) - AXIS_WIDTH,
+        width: Math.floor((plotWidth() + AXIS_WIDTH) / columns) - AXIS_WIDTH,
         hasLegend: true,
       }),
     }),

@@ -10,15 +10,7 @@ import { sumOf } from '../../src/kernel/collect.js';
 /** The bundled font; Verdana as a fallback has similar proportions. */
 export const FONT = 'DejaVu Sans, Verdana, sans-serif';
 
-/** Width in pixels that a whole chart should have, including axes, labels and padding. It fits a page of a document. */
-export const CHART_WIDTH = 700;
 export const PADDING = 12;
-/** Width of the drawing area in pixels, if it has a numeric axis on its left. */
-export const WIDTH = 610;
-
-/** Width of the drawing area that remains beside an axis with these names. */
-export const widthBeside = (names: readonly string[]): number =>
-  Math.min(WIDTH, Math.floor(CHART_WIDTH - 2 * PADDING - 20 - widestOf(names)));
 
 export const widestOf = (texts: readonly string[]): number =>
   texts.reduce((max, text) => Math.max(max, textWidth(text, LABEL_SIZE)), 0);

@@ -10,7 +10,7 @@ import { bars, highestRate } from './outcome-bars.js';
 import { limitsOf, measuredText, rangeText } from './sweep-values.js';
 import { settingsInSentence, settingsText, varyingParameters } from './sweep-variants.js';
 import { wrap } from './text.js';
-import { WIDTH } from './theme.js';
+import { isForPhone, plotWidth } from './width.js';
 import { windowStep } from './windows.js';
 
 const PANELS_MAX = 24;
@@ -63,10 +63,11 @@ function spec(result: SweepResult): Spec {
   const drawn = all.slice(0, PANELS_MAX);
   const byClient = Map.groupBy(drawn, ({ client }) => client);
   const isByClient = byClient.size > 1;
-  const columns = isByClient ? Math.min(4, byClient.size) : drawn.length > 9 ? 4 : drawn.length > 4 ? 3 : 2;
+  const onPage = isByClient ? Math.min(4, byClient.size) : drawn.length > 9 ? 4 : drawn.length > 4 ? 3 : 2;
+  const columns = isForPhone() ? 2 : onPage;
   // Client groups have their own scales, so each of their panels needs room for an axis.
   const gap = isByClient ? 50 : GAP;
-  const width = Math.floor((WIDTH + gap) / columns) - gap;
+  const width = Math.floor((plotWidth() + gap) / columns) - gap;
   const height = Math.max(52, Math.min(110, Math.floor(330 / Math.ceil(drawn.length / columns)) - 45));
   const concat = drawn.map(({ point, client, rows, errors }, i): Spec => {
     const step = windowStep(rows);

@@ -1,5 +1,6 @@
 /** The style sheets of HTML reports. They are readable on phones and in print. */
 import { TABLE_STYLE } from './html-table.js';
+import { PHONE } from './phone.js';
 import { ZOOM_STYLE } from './zoom.js';
 
 /** The styles of blocks, in light colours. The browser page uses them too. */
@@ -99,6 +100,12 @@ article table:has(th:nth-child(6)) .tag + small { display: block; font-size: .85
   .charts { grid-template-columns: repeat(2, minmax(0, 1fr)); }
 }
 @media (max-width: 40rem) { body { padding: 1rem .8rem 3rem; } .remarks { display: block; } .remarks dd { margin-bottom: .5rem; } }
+.picture > img.phone { display: none; }
+@media ${PHONE} {
+  .picture:has(> .phone) { max-width: none; margin-inline: -.8rem; padding: 0; border-inline: 0; border-radius: 0; }
+  .picture:has(> .phone) > :first-child { display: none; }
+  .picture > img.phone { display: block; }
+}
 @media screen and (prefers-color-scheme: dark) {
   :root { color-scheme: dark; --ink: #e6e8eb; --soft: #a2aab3; --line: #363b42; --paper: #141414; --shade: #23262b; --link: #79b8ff;
     --pass: #56d381; --fail: #ff8a80; --inconclusive: #e3b341; --answer: #79b8ff; }

@@ -14,6 +14,7 @@ import {
   shownOn,
   type TimelineLine,
 } from './page.js';
+import { legibleWidth } from './phone.js';
 import { viewerHtml } from './viewer.js';
 import { ZOOM_HTML } from './zoom.js';
 
@@ -78,7 +79,7 @@ function timelineLine(line: TimelineLine): string {
 }
 
 /** A chart has its finding as its title, so the figure needs no heading. */
-function chart({ name, finding, question, howToRead, notes, svg, vegaLite }: ChartBlock): string {
+function chart({ name, finding, question, howToRead, notes, svg, phoneSvg, vegaLite }: ChartBlock): string {
   const help = [`${question} ${howToRead}`, ...notes].map((text) => `<p>${escapeHtml(text)}</p>`);
   const formats = { svg: 'SVG', png: 'PNG', ...(vegaLite !== undefined && { 'vl.json': 'Vega-Lite' }) };
   const buttons = Object.entries(formats).map(
@@ -88,9 +89,15 @@ function chart({ name, finding, question, howToRead, notes, svg, vegaLite }: Cha
   const spec = vegaLite && `<template>${vegaLite.split('"').map(escapeHtml).join('"')}</template>`;
   return [
     `<figure id="${name}" class="zoomable">`,
-    `<div class="scroll picture zoomed" role="img" tabindex="0" aria-label="${escapeHtml(finding)}">${svg}</div>`,
+    `<div class="scroll picture zoomed" role="img" tabindex="0" aria-label="${escapeHtml(finding)}">${svg}${phoneSvg ? phoneImage(phoneSvg) : ''}</div>`,
     `<figcaption><details><summary>How to read this chart</summary>${help.join('')}</details>`,
     `${ZOOM_HTML}<div class="save" hidden>Save ${buttons.join(' ')}</div></figcaption>${spec ?? ''}`,
     '</figure>',
   ].join('\n');
+}
+
+/** A phone has no pointer, so the picture needs no tooltips. */
+function phoneImage(svg: string): string {
+  const source = encodeURIComponent(svg.replace(/<title>[^<]*<\/title>/g, '').toWellFormed());
+  return `<img class="phone" alt="" style="min-width: ${legibleWidth(svg)}px" src="data:image/svg+xml,${escapeHtml(source)}">`;
 }

@@ -29,6 +29,7 @@ import { optionCharts } from '../charts/options.js';
 import type { Variant } from '../charts/system/text.js';
 import { isOfDiagram, systemCharts } from '../charts/system.js';
 import type { Source } from '../charts/text.js';
+import { forPhone } from '../charts/width.js';
 import { composeCache } from './cache-page.js';
 import { calibrationCsv, composeCalibration } from './calibration-page.js';
 import { composeComparison } from './comparison-page.js';
@@ -220,14 +221,22 @@ async function draw<Data>(
   if (drawn.length === 0) return [];
   const { createRenderer } = await import('./render.js');
   const renderer = await createRenderer();
+  const svgOf = async (name: string, spec: Spec) => {
+    const json = JSON.stringify(spec);
+    const known = latest.get(name);
+    const svg = known?.json === json ? known.svg : await renderer.svg(name, spec);
+    latest.set(name, { json, svg });
+    return svg;
+  };
   const blocks: ChartBlock[] = [];
   for (const chart of drawn) {
     const spec = chart.spec(data);
-    const json = `${JSON.stringify(spec, null, 1)}\n`;
-    const known = latest.get(chart.name);
-    const svg = known?.json === json ? known.svg : await renderer.svg(chart.name, spec);
-    latest.set(chart.name, { json, svg });
-    files.set(`charts/${chart.name}.vl.json`, json);
+    const svg = await svgOf(chart.name, spec);
+    const phoneSvg = await svgOf(
+      `${chart.name}-phone`,
+      forPhone(() => chart.spec(data)),
+    );
+    files.set(`charts/${chart.name}.vl.json`, `${JSON.stringify(spec, null, 1)}\n`);
     files.set(`charts/${chart.name}.svg`, svg);
     if (options.png) {
       const { png } = await import('./png.js');
@@ -235,7 +244,7 @@ async function draw<Data>(
     }
     const { name, question, howToRead } = chart;
     const texts = { question, howToRead: howToRead(data), ...textsOf(spec, chart) };
-    blocks.push({ kind: 'chart', name, ...texts, svg, vegaLite: JSON.stringify(spec) });
+    blocks.push({ kind: 'chart', name, ...texts, svg, phoneSvg, vegaLite: JSON.stringify(spec) });
   }
   return blocks;
 }

@@ -173,6 +173,8 @@ export interface ChartBlock {
   /** Remarks on this result that have no room in the chart. */
   readonly notes: readonly string[];
   readonly svg: string;
+  /** The same chart, laid out for a phone. Results of earlier versions have none. */
+  readonly phoneSvg?: string;
   /** The specification as JSON, unless its file is missing from a stored result. */
   readonly vegaLite?: string | undefined;
   /** Set for each part of the system diagram. */

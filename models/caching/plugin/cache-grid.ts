@@ -12,11 +12,11 @@ import {
   number,
   OKABE_ITO,
   outlinedTextsAt,
+  plotWidth,
   quantity,
   type Span,
   tidy,
   timeAxis,
-  WIDTH,
   windowStep,
   wrap,
 } from '../../../src/plugin-private.js';
@@ -25,6 +25,8 @@ import type { CacheOverTime } from './cache-definition.js';
 /** The name of the hit ratio in the rows of a result. */
 const HIT_RATIO = 'reads served from the cache';
 const GAP = 14;
+/** Narrower columns could not be read, so the chart scrolls on a phone. */
+const COLUMN_MIN = 100;
 const HEIGHT = 66;
 /** The axis of the store's load ends at this multiple of its capacity, so that the capacity stays visible. */
 const OVERLOAD_MAX = 5;
@@ -107,7 +109,7 @@ export function cacheGrid(
   outcomeOf: (variant: CacheVariant) => string,
 ): Spec {
   const metrics = metricsOf(variants);
-  const width = Math.floor((WIDTH + GAP) / variants.length) - GAP;
+  const width = Math.max(COLUMN_MIN, Math.floor((plotWidth() + GAP) / variants.length) - GAP);
   const concat = metrics.flatMap((metric, row) => {
     const limit = highest(variants.map((each) => metric.limit?.(each)?.value ?? 0));
     const most = highest(

@@ -9,10 +9,13 @@ import type { Fault } from '../fault-bands.js';
 import { dodged } from '../pixels.js';
 import { brief, briefValue, number, short, shortNames } from '../text.js';
 import { FAILING, INK, LABEL_SIZE, OKABE_ITO, SERIES, textWidth } from '../theme.js';
+import { isForPhone, plotWidth } from '../width.js';
 
-export const PANEL_WIDTH = 596;
+export const panelWidth = (): number => plotWidth() - 14;
+const LINE = 15;
+const headingLines = (): number => (isForPhone() ? 2 : 1);
 /** The space above a panel, which holds its heading. */
-export const HEADING = 28;
+export const headingHeight = (): number => 13 + LINE * headingLines();
 
 interface Place extends Pick<Dashboard, 'borders_s'> {
   readonly top: number;
@@ -74,13 +77,13 @@ export function drawPanel(panel: Panel, place: Place): Drawing {
     ...(lowerBounds.length > 0 ? [{ symbol: '▲', label: 'at least', color: INK.soft }] : []),
   ];
   const labels = panel.bounds.map(({ text, value }) => ({
-    x: PANEL_WIDTH - 2,
+    x: panelWidth() - 2,
     y: yOf(value) + (yOf(value) - top < 14 ? 9 : -8),
-    text: short(text, 70),
+    text: short(text, isForPhone() ? 52 : 70),
   }));
   return {
     ...headingOf(short(of, 32), keys, top - 11),
-    grid: [top, bottom].map((y) => ({ x: 0, x2: PANEL_WIDTH, y })),
+    grid: [top, bottom].map((y) => ({ x: 0, x2: panelWidth(), y })),
     ticks: [low, high].map((value) => ({ x: -6, y: yOf(value), text: tickText(value, unit) })),
     // The main series is drawn last, on top of its companions.
     lines: lines.toReversed().flatMap(({ values: own, color }) =>
@@ -117,7 +120,7 @@ function linesOf({ series }: Panel): Line[] {
   ];
 }
 
-/** The subject, followed by a key for each line. Labels are shortened until the heading fits. */
+/** The subject, followed by a key for each line. Labels are shortened until the heading fits. `y` is its last line. */
 function headingOf(
   subject: string,
   keys: readonly { symbol: string; label: string; color: string }[],
@@ -125,14 +128,24 @@ function headingOf(
   length = 80,
 ): Pick<Drawing, 'subjects' | 'keys'> {
   let x = Math.ceil(textWidth(subject, LABEL_SIZE, 'bold'));
+  let line = 0;
   const placed = keys.flatMap(({ symbol, label, color }) => {
-    const left = x + 10;
-    const text = { x: left + (symbol ? 14 : 0), y, text: shortNames([label], length)[0]!, color: INK.text };
-    x = text.x + Math.ceil(textWidth(text.text, LABEL_SIZE));
-    return symbol ? [{ x: left, y, text: symbol, color }, text] : [text];
+    const text = shortNames([label], length)[0]!;
+    const indent = symbol ? 14 : 0;
+    const width = indent + Math.ceil(textWidth(text, LABEL_SIZE));
+    const isWrapped = x + 10 + width > panelWidth();
+    const left = isWrapped ? 0 : x + 10;
+    line += Number(isWrapped) + Number(width > panelWidth());
+    x = left + width;
+    const own = { x: left + indent, line, text, color: INK.text };
+    return symbol ? [{ x: left, line, text: symbol, color }, own] : [own];
   });
-  if (x > PANEL_WIDTH && length > 4) return headingOf(subject, keys, y, length - 4);
-  return { subjects: [{ x: 0, y, text: subject }], keys: placed };
+  if (line >= headingLines() && length > 4) return headingOf(subject, keys, y, length - 4);
+  const yOf = (own: number) => y - LINE * (line - own);
+  return {
+    subjects: [{ x: 0, y: yOf(0), text: subject }],
+    keys: placed.map(({ x, line, text, color }) => ({ x, y: yOf(line), text, color })),
+  };
 }
 
 /** The ranges of indexes in which the flags are set, each without its end. */
@@ -154,6 +167,7 @@ function tickText(value: number, unit: string): string {
   if (value === 0) return '0';
   const time = unit === 'ms' && timeUnitOf(value);
   if (time) return `${number(value / time.ms)} ${time.name}`;
+  if (unit === 'ms') return brief(value, unit);
   if (unit === 'ratio') return `${number(100 * value)} %`;
   const amount = value >= 1e6 ? `${number(value / 1e6)}M` : number(value);
   return unit === 'count' ? amount : unit === '1/s' ? `${amount}/s` : `${amount} ${unit}`;

@@ -7,7 +7,8 @@ import { highest, metricsUpTo, nameAxis } from '../axes.js';
 import { frame, notDrawn } from '../frame.js';
 import { group } from '../marks.js';
 import { percent, type Source } from '../text.js';
-import { CHART_WIDTH, PADDING, widestOf } from '../theme.js';
+import { widestOf } from '../theme.js';
+import { contentWidth, isForPhone } from '../width.js';
 import { longestHop, ms, PARTS, partColors, pathName, type Variant } from './text.js';
 
 const PANELS_MAX = 12;
@@ -37,8 +38,8 @@ export function criticalPathSpec(source: Source, variants: readonly Variant[]): 
   const names = Math.ceil(
     Math.min(NAMES_MAX, widestOf([REST, ...panels.flatMap(hopsOf).map(({ hop }) => hop)])),
   );
-  const columns = new Set(paths.map(({ among }) => among)).size;
-  const width = Math.floor((CHART_WIDTH - 2 * PADDING - names - 6) / columns) - GAP;
+  const columns = isForPhone() ? 1 : new Set(paths.map(({ among }) => among)).size;
+  const width = Math.floor((contentWidth() - names - 6) / columns) - GAP;
   // Use the same scale for a client's operations in all variants, so that the variants can be compared.
   const top = (path: CriticalPath) =>
     highest(
@@ -114,7 +115,10 @@ function panel(of: Panel, { color, names: room, width, top }: Scales): Spec {
       .filter(({ hop }) => names.includes(hop))
       .map(({ hop, part, mean_ms }) => ({ hop, part: PARTS[part].label, mean_ms, text: text(mean_ms) }));
     const rest = hasRest ? [{ hop: REST, mean_ms: 0, text: text(restOf(path)) }] : [];
-    const labels = i === 0 ? { minExtent: room, maxExtent: room, labelLimit: room + 4 } : { labels: false };
+    const labels =
+      i === 0 || isForPhone()
+        ? { minExtent: room, maxExtent: room, labelLimit: room + 4 }
+        : { labels: false };
     const at = {
       x: {
         ...metricsUpTo(top(path), null, width / (width - (hasShares ? 112 : 66))),
@@ -138,5 +142,9 @@ function panel(of: Panel, { color, names: room, width, top }: Scales): Spec {
       ],
     };
   });
-  return { title: { text: of.title, frame: 'bounds', fontSize: 13 }, hconcat: columns, spacing: GAP };
+  return {
+    title: { text: of.title, frame: 'bounds', fontSize: 13 },
+    [isForPhone() ? 'vconcat' : 'hconcat']: columns,
+    spacing: GAP,
+  };
 }

@@ -4,9 +4,10 @@ import { frame, notDrawn } from '../frame.js';
 import { group, type Row } from '../marks.js';
 import type { Source } from '../text.js';
 import { FAILING, INK } from '../theme.js';
+import { contentWidth, isForPhone } from '../width.js';
 import type { Box } from './geometry.js';
 import { KINDS } from './kinds.js';
-import { PAGE_WIDTH, scaleOnPage } from './layout.js';
+import { scaleOnPage } from './layout.js';
 import { type Part, subjectOf } from './parts.js';
 import { type SceneEdge, type SceneFrame, type SceneNode, sceneOf } from './scene.js';
 import { periodText } from './title.js';
@@ -32,9 +33,10 @@ const PAINT = {
 export function graphSpec(source: Source, part: Part, name: string): Spec {
   const { diagram, excerpt } = part;
   const { width, height, title, nodes, edges, links, frames } = sceneOf(diagram, { excerpt });
-  const enlarged = Math.max(1, Math.min(excerpt ? 1 : ZOOM_MAX, PAGE_WIDTH / width, HEIGHT_MAX / height));
-  const zoom = Math.min(enlarged, scaleOnPage({ width, height }));
-  const margin = Math.max(0, (PAGE_WIDTH / zoom - width) / 2);
+  const enlarged = Math.max(1, Math.min(excerpt ? 1 : ZOOM_MAX, contentWidth() / width, HEIGHT_MAX / height));
+  // On a phone, a diagram that is too wide scrolls.
+  const zoom = isForPhone() ? enlarged : Math.min(enlarged, scaleOnPage({ width, height }));
+  const margin = Math.max(0, (contentWidth() / zoom - width) / 2);
   const paths = pathsAt(zoom);
   const run = source.seeds.length === 1 ? `one run (seed ${source.seeds[0]})` : 'one run';
   const styles = Map.groupBy(

@@ -4,15 +4,17 @@ import type { Spec } from '../../../src/analysis/results/chart.js';
 import type { OperationTrace, Part, SpanRow } from '../../../src/analysis/results/system.js';
 import { sumOf } from '../../../src/kernel/collect.js';
 import { highest, labelledAxis, tidy } from '../axes.js';
-import { frame, notDrawn } from '../frame.js';
+import { frame, linesOf, notDrawn } from '../frame.js';
 import { group } from '../marks.js';
-import { atMost, listed, percent, type Source, seconds, short, wrap } from '../text.js';
-import { CHART_WIDTH, FAILING, INK, LABEL_SIZE, PADDING, textWidth, widestOf } from '../theme.js';
+import { atMost, listed, percent, type Source, seconds, short } from '../text.js';
+import { FAILING, INK, LABEL_SIZE, textWidth, widestOf } from '../theme.js';
+import { contentWidth, isForPhone } from '../width.js';
 import { ms, PARTS, partColors } from './text.js';
 
 const PANELS_MAX = 4;
 const ROWS_MAX = 20;
 const ROW_HEIGHT = 18;
+const BARS_MIN = 110;
 const INDENT = 7;
 const DEPTH_MAX = 10;
 const SPENT: Readonly<Record<Part, string>> = {
@@ -39,9 +41,8 @@ export function hopByHopSpec(source: Source, all: readonly OperationTrace[]): Sp
   const rows = traces.flatMap(rowsOf);
   const names =
     Math.ceil(highest(rows.map((row) => indentOf(row) + textWidth(labelOf(row), LABEL_SIZE)))) + 8;
-  const width = Math.floor(
-    CHART_WIDTH - 2 * PADDING - names - 6 - widestOf(rows.map(({ span }) => endOf(span))),
-  );
+  const ends = widestOf(rows.map(({ span }) => endOf(span)));
+  const width = Math.max(BARS_MIN, Math.floor(contentWidth() - names - 6 - ends));
   return frame(
     source,
     {
@@ -105,7 +106,7 @@ function panel(trace: OperationTrace, color: Spec, names: number, width: number)
   const y = { field: 'row', type: 'ordinal', axis: null };
   const between = {
     y,
-    x: { ...labelledAxis([0, tidy(end) || 1], 'ms', 160), field: 'from_ms' },
+    x: { ...labelledAxis([0, tidy(end) || 1], 'ms', isForPhone() ? 80 : 160), field: 'from_ms' },
     x2: { field: 'to_ms' },
   };
   const path = rows.flatMap(({ critical }, i) =>
@@ -123,9 +124,11 @@ function panel(trace: OperationTrace, color: Spec, names: number, width: number)
   const cut = all.length > rows.length ? ` (${rows.length} of ${all.length} rows)` : '';
   return {
     title: {
-      text: wrap(
+      text: linesOf(
         `The ${listed(roles)}: ${traceName(trace)} at ${seconds(start_s)}, ${endOf(spans[0]!)}${cut}`,
-        88,
+        contentWidth(),
+        LABEL_SIZE,
+        'bold',
       ),
       frame: 'bounds',
     },
@@ -148,7 +151,7 @@ function panel(trace: OperationTrace, color: Spec, names: number, width: number)
 const indentOf = ({ depth }: Pick<Row, 'depth'>): number => INDENT * Math.min(depth, DEPTH_MAX);
 
 const labelOf = ({ span, depth }: Pick<Row, 'span' | 'depth'>): string =>
-  short(nameOf(span), 38 - Math.min(depth, DEPTH_MAX));
+  short(nameOf(span), (isForPhone() ? 28 : 38) - Math.min(depth, DEPTH_MAX));
 
 const nameOf = ({ kind, name, node, omitted }: SpanRow): string =>
   `${kind === 'visit' ? `at ${node}` : name}${omitted === undefined ? '' : ` (${omitted} more calls)`}`;

@@ -72,7 +72,10 @@ export function layersOf(shape: Shape, limit: number) {
     const top = ofNode[arcs[i]!.from]!;
     const bottom = ofNode[arcs[i]!.to]!;
     const choices = Array.from({ length: span(i) }, (_, n) => bottom.layer - 1 - 2 * n);
-    const labelled = greatest(choices, (layer) => -Math.max(breadthOf(layers[layer]!), 500));
+    const labelled = greatest(
+      choices,
+      (layer) => -Math.max(breadthOf(layers[layer]!), limit < 500 ? 0 : 500),
+    );
     for (let upper = top; upper !== bottom;) {
       const layer = upper.layer + 1;
       const lower =

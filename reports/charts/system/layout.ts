@@ -5,7 +5,7 @@
  * in the empty gaps between layers. Arrows, boxes and labels therefore cannot overlap.
  */
 import { greatest, sumOf } from '../../../src/kernel/collect.js';
-import { CHART_WIDTH, PADDING } from '../theme.js';
+import { contentWidth, isForPhone } from '../width.js';
 import { assignBands, FRAME_HEAD, FRAME_PADDING, rowsOf } from './bands.js';
 import { folded } from './folding.js';
 import type { Graph, Layout, Size } from './geometry.js';
@@ -13,19 +13,17 @@ import { breadthOf, layersOf } from './layers.js';
 import { order, place } from './placement.js';
 import { routed, shapeOf } from './routes.js';
 
-/** The room for the diagram in a chart of the usual width, in pixels. */
-export const PAGE_WIDTH = CHART_WIDTH - 2 * PADDING;
 /** The room under the title. The whole chart then fits A4 or Letter paper with margins. */
 const PAGE_HEIGHT = 850;
 /** Below this scale, the smallest labels have less than 10 pixels. */
 export const SCALE_MIN = 10 / 11;
 
-/** The factor by which a diagram must be scaled to just fit a page. */
+/** The factor by which a diagram must be scaled to just fit a page, or the width of a phone. */
 export const scaleOnPage = ({ width, height }: Size): number =>
-  Math.min(PAGE_WIDTH / width, PAGE_HEIGHT / height);
+  Math.min(contentWidth() / width, isForPhone() ? Infinity : PAGE_HEIGHT / height);
 
 /** The limits on the width of a layer that are tried in each direction, in pixels. */
-const LIMITS = { down: [Infinity, 1250, 1020, 850, 680, 520, 360], right: [Infinity, 800, 600, 420] };
+const LIMITS = { down: [Infinity, 1250, 1020, 850, 680, 520, 360, 240], right: [Infinity, 800, 600, 420] };
 
 interface Candidate {
   readonly layout: Layout;
@@ -50,10 +48,17 @@ export function layoutOf(graph: Graph, aspect?: number): Layout {
     }));
   });
   const cost = ({ layout: { width, height }, clutter }: Candidate) => {
-    if (aspect !== undefined) return clutter * Math.max(width, height * aspect, 600);
-    const excess = Math.max(1, width / PAGE_WIDTH);
+    // A small picture is not enlarged without limit, so being smaller still gains nothing.
+    if (aspect !== undefined) return clutter * Math.max(width, height * aspect, Math.min(600, 1200 * aspect));
+    const excess = Math.max(1, width / contentWidth());
     // A wide picture is scaled down on a page. That is accepted more readily for large systems.
-    return clutter * (height + 250) * excess * excess * (graph.nodes.length > 16 ? 1 : excess * excess);
+    return (
+      clutter *
+      (height + 250) *
+      excess *
+      excess *
+      (graph.nodes.length > 16 && !isForPhone() ? 1 : excess * excess)
+    );
   };
   const all = [...candidates(graph, 'right'), ...candidates(graph, 'down'), ...folds];
   const legible = all.filter(({ layout }) => aspect === undefined && scaleOnPage(layout) >= SCALE_MIN);

@@ -13,6 +13,7 @@ import type {
 import { put } from '../../../src/kernel/collect.js';
 import { isBottleneck } from '../../advice-text.js';
 import { textWidth } from '../theme.js';
+import { contentWidth } from '../width.js';
 import type { Box, Layout, Point, Route, Size } from './geometry.js';
 import { KINDS, type Kind } from './kinds.js';
 import {
@@ -129,15 +130,16 @@ const BAR = 26;
 const FAULT = 16;
 const STACKED = 3;
 
-/** The layouts of a diagram by aspect ratio, so that moving through time is fast. */
-const layouts = new WeakMap<Diagram, Map<number | undefined, Layout>>();
+/** The layouts of a diagram by aspect ratio or width, so that moving through time is fast. */
+const layouts = new WeakMap<Diagram, Map<string, Layout>>();
 
 export function sceneOf(diagram: Diagram, { at_s, aspect, excerpt }: View = {}): Scene {
   const { whole, notes }: Excerpt = excerpt ?? { whole: diagram, notes: new Map() };
   const { groups, edges, step_s } = diagram;
-  const known = layouts.get(diagram) ?? new Map<number | undefined, Layout>();
+  const known = layouts.get(diagram) ?? new Map<string, Layout>();
   layouts.set(diagram, known);
-  const layout = known.get(aspect) ?? put(known, aspect, layoutOf(graphOf(diagram, notes), aspect));
+  const key = `${aspect} ${contentWidth()}`;
+  const layout = known.get(key) ?? put(known, key, layoutOf(graphOf(diagram, notes), aspect));
   const window =
     at_s === undefined ? undefined : Math.min(windowsIn(diagram).length - 1, Math.floor(at_s / step_s));
   return {

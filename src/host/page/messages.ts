@@ -160,6 +160,7 @@ export interface Picture {
   readonly finding: string;
   readonly howToRead: string;
   readonly spec: Spec;
+  readonly phoneSpec: Spec;
   /** Whether the file's runs are not complete yet. */
   readonly isProvisional: boolean;
 }

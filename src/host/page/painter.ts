@@ -20,10 +20,13 @@ textMetrics.width = (item, text) => {
 
 const renderer = rendererOf(vega, { compile }, expressionInterpreter);
 
-addEventListener('message', async ({ data: { name, spec } }: MessageEvent<Picture>) => {
-  const painted: Painted = await renderer.svg(name, spec).then(
-    (svg) => ({ svg }),
-    (error) => ({ error: String(error) }),
-  );
-  postMessage(painted);
-});
+addEventListener(
+  'message',
+  async ({ data: { name, spec } }: MessageEvent<Pick<Picture, 'name' | 'spec'>>) => {
+    const painted: Painted = await renderer.svg(name, spec).then(
+      (svg) => ({ svg }),
+      (error) => ({ error: String(error) }),
+    );
+    postMessage(painted);
+  },
+);

@@ -63,7 +63,8 @@ test('a document has each answer, one diagram, each assumption once, and the com
     'Nodes of db (answer 2 in design B)',
   ]);
   expect(markdown.match(/^foretell \w+/gm)).toEqual(['foretell run', 'foretell compare', 'foretell run']);
-  expect(countIn(read('out/report/report.html'), '<img')).toBe(charts.length);
+  expect(countIn(read('out/report/report.html'), '<img alt')).toBe(charts.length);
+  expect(countIn(read('out/report/report.html'), '<img class="phone"')).toBe(charts.length);
 });
 
 test('the folder of a scenario stands for all its results, in the order in which they were made', () => {

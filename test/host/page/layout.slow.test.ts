@@ -130,6 +130,12 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     await page.waitForSelector('#lead svg');
     await page.evaluate("for (const each of tables.querySelectorAll('details')) each.open = true");
     expect(await problemsAt(390, 800)).toEqual([]);
+    const smallestLabel = () =>
+      page.evaluate(
+        "Math.min(...[...lead.querySelectorAll('text')].map((e) => Math.hypot(e.getScreenCTM().a, e.getScreenCTM().b) * parseFloat(e.getAttribute('font-size'))))",
+      );
+    await expect.poll(smallestLabel, { timeout: 120_000 }).toBeGreaterThanOrEqual(9);
+    expect(await page.evaluate("lead.querySelector('.chart').scrollWidth")).toBeLessThan(390);
     expect(await problemsAt(1200, 900)).toEqual([]);
     expect(await problemsAt(1440, 900)).toEqual([]);
     // The browser reports positions in single precision.

@@ -1,6 +1,7 @@
 /** The check of all charts of a run: each is legible, and agrees with the result. */
 import type { Spec } from '../../../reports/charts/index.js';
 import { systemCharts } from '../../../reports/charts/system.js';
+import { forPhone } from '../../../reports/charts/width.js';
 import { createRenderer } from '../../../reports/pages/render.js';
 import { variantsOfRun } from '../../../reports/pages/system-page.js';
 import type { ReportData } from '../../../src/analysis/results/result.js';
@@ -18,24 +19,35 @@ export async function problemsOfRun(data: ReportData): Promise<string[]> {
   const problems: string[] = [];
   for (const [name, spec] of specsOf(data))
     problems.push(...(await problemsOfChart(name, spec, data)).map((problem) => `${name}: ${problem}`));
+  // The diagram is divided into parts for a page, and a phone shows the same parts.
+  for (const [name, spec] of specsOf(data, forPhone))
+    problems.push(
+      ...(await problemsOfChart(name, spec, data, true)).map((problem) => `${name} on a phone: ${problem}`),
+    );
   return problems;
 }
 
-export function specsOf(data: ReportData): Map<string, Spec> {
+export function specsOf(data: ReportData, layOut = (build: () => Spec) => build()): Map<string, Spec> {
   const source = { ...data.result, seeds: [data.detail.seed] };
   const system = systemCharts(variantsOfRun(data), data.diagram).filter(({ applies }) => applies(source));
   return new Map([
-    ...chooseCharts(data, undefined).drawn.map(({ name, spec }) => [name, spec(data)] as const),
-    ...system.map(({ name, spec }) => [name, spec(source)] as const),
+    ...chooseCharts(data, undefined).drawn.map(({ name, spec }) => [name, layOut(() => spec(data))] as const),
+    ...system.map(({ name, spec }) => [name, layOut(() => spec(source))] as const),
   ]);
 }
 
-export async function problemsOfChart(name: string, spec: Spec, data: ReportData): Promise<string[]> {
+export async function problemsOfChart(
+  name: string,
+  spec: Spec,
+  data: ReportData,
+  isPhone = false,
+): Promise<string[]> {
+  const svg = await (await renderer()).svg(name, spec);
   const { system: _, phases: __, ...printed } = data.result;
   return [
     ...disagreements(spec, printed, evidenceOf(name, spec, data)),
     ...(name === 'operations' ? failureProblems(titleIn(spec), data) : []),
-    ...legibilityProblems(await (await renderer()).svg(name, spec), LISTS.includes(name)),
+    ...legibilityProblems(svg, isPhone || LISTS.includes(name)),
   ];
 }
 

@@ -5,6 +5,7 @@ import { parse, View } from 'vega';
 import { beforeAll, expect, test } from 'vitest';
 import * as z from 'zod';
 import type { Chart, Spec } from '../../../reports/charts/index.js';
+import { forPhone } from '../../../reports/charts/width.js';
 import { createRenderer, type Renderer } from '../../../reports/pages/render.js';
 import type { Provenance } from '../../../src/analysis/results/sweep.js';
 import type { Json } from '../../../src/kernel/json.js';
@@ -98,6 +99,10 @@ export function keepsContract<Data extends Pick<Provenance, 'scenario' | 'versio
         expect(svg).not.toMatch(/NaN|Infinity|undefined|\[object/);
         expect([...layoutProblems(spec, svg), ...legibilityProblems(svg, true)]).toEqual([]);
         expect(markProblems(spec, data)).toEqual([]);
+        const forPhones = forPhone(() => chart.spec(data));
+        const phoneSvg = await renderer.svg(chart.name, forPhones);
+        expect([...legibilityProblems(phoneSvg, true), ...markProblems(forPhones, data)]).toEqual([]);
+        expect(titleOf(forPhones).replaceAll(' ', '')).toBe(titleOf(spec).replaceAll(' ', ''));
         const titleText = `${titleOf(spec)} ${subtitleOf(spec)}`;
         for (const part of [data.scenario, `foretell ${data.version}`]) expect(titleText).toContain(part);
         const explained = chart.howToRead(data);

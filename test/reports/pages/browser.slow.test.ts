@@ -105,6 +105,7 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
         expect(await page.locator('.verdict strong').allTextContents()).toEqual(words);
         expect(await page.locator('.verdict').first().isVisible()).toBe(true);
         expect([...(await overflowing(page)), ...(await page.evaluate<string[]>(SCROLLING))]).toEqual([]);
+        expect(await page.evaluate(SMALLEST_LABEL)).toBeGreaterThanOrEqual(9);
         const pictures = await page.locator('svg').count();
         expect(pictures).toBe([...files.keys()].filter((path) => path.endsWith('.svg')).length);
         expect(await page.evaluate(EMPTY_PICTURES)).toEqual([]);
@@ -127,6 +128,7 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
       await page.setViewportSize(size);
       expect(await page.evaluate(SCROLLING)).toEqual([]);
       expect(await overflowing(page)).toEqual([]);
+      expect(await page.evaluate(SMALLEST_LABEL)).toBeGreaterThanOrEqual(9);
     }
   });
 
@@ -196,13 +198,16 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
 
     await page.setViewportSize(PHONE);
     expect(await page.evaluate(SCROLLING)).toEqual([]);
-    const diagramWidth = async () => (await page.locator('#system-graph svg').boundingBox())!.width;
+    const diagramWidth = async () => (await page.locator('#system-graph .phone').boundingBox())!.width;
     const fitted = await diagramWidth();
     await page.locator('#system-graph').getByLabel('3×').check();
     expect(await diagramWidth()).toBeCloseTo(3 * fitted, 0);
     expect([await page.evaluate(SCROLLING), await overflowing(page)]).toMatchObject([{ length: 1 }, []]);
     await page.locator('#system-graph').getByLabel('Fit').check();
     expect(await diagramWidth()).toBe(fitted);
+    // Negative control: the charts for a page are too small on a phone.
+    await page.evaluate("document.querySelectorAll('.phone').forEach((e) => e.remove())");
+    expect(await page.evaluate(SMALLEST_LABEL)).toBeLessThan(7);
     await page.evaluate('scrollTo(0, 0)');
 
     // Negative control: expanded sections make the report longer, and a tall heading pushes the chart down.
@@ -302,11 +307,18 @@ const COLOURS = `(() => {
   return { isPaperDark: isDark(backgroundColor), isInkDark: isDark(color), isChartInverted: filter.includes('invert') };
 })()`;
 
-/** A phone scales a picture down, so its height is taken at its own width. */
-const EMPTY_PICTURES = `[...document.querySelectorAll('svg')]
-  .map((e) => [e.getBoundingClientRect(), e.viewBox.baseVal.width])
-  .filter(([box, own]) => box.width < 100 || (box.height * own) / box.width < 100)
+/** Each picture that is shown, with its box and its SVG. */
+const PICTURES = `[...document.querySelectorAll('.picture > *')]
+  .filter((e) => e.checkVisibility())
+  .map((e) => [e.getBoundingClientRect(), e.src ? new DOMParser().parseFromString(decodeURIComponent(e.src.replace(/.*?,/, '')), 'image/svg+xml').firstChild : e])`;
+
+const EMPTY_PICTURES = `${PICTURES}
+  .filter(([box, svg]) => box.width < 100 || (box.height * svg.viewBox.baseVal.width) / box.width < 100)
   .map(([box]) => box.width + ' x ' + box.height)`;
+
+/** The size of the smallest text in any picture, in pixels of the screen. */
+const SMALLEST_LABEL = `Math.min(...${PICTURES}.flatMap(([box, svg]) => [...svg.querySelectorAll('text')]
+  .map((e) => parseFloat(e.getAttribute('font-size')) * box.width / svg.viewBox.baseVal.width)))`;
 
 /** Texts of a picture that reach past its edges. */
 const CUT_TEXTS = `[...document.querySelectorAll('svg')].flatMap((svg) => {

@@ -52,7 +52,7 @@ for (const [kind, charts, render] of hostile) {
       const text = String(content)
         .replace(`<script>${SAVE_SCRIPT}</script>`, '')
         .replace(/^(`{3,})\n[\s\S]*?\n\1$/gm, '');
-      expect(/<script|<img[^>]*onerror/i.test(text), name).toBe(false);
+      expect(/<script|<img[^>]*\sonerror/i.test(text), name).toBe(false);
       expect(text.includes('\u0000'), name).toBe(false);
     }
     const html = String(files.get('report.html'));
@@ -62,7 +62,7 @@ for (const [kind, charts, render] of hostile) {
 }
 
 test('the check would notice a page that escapes nothing', () => {
-  expect(/<script|<img[^>]*onerror/i.test(`<h1>${EVIL}</h1>`)).toBe(true);
+  expect(/<script|<img[^>]*\sonerror/i.test(`<h1>${EVIL}</h1>`)).toBe(true);
 });
 
 test('HTML escaping covers the five special characters, and replaces control characters', () => {

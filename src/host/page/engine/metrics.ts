@@ -3,6 +3,7 @@ import { withSubtitle } from '../../../../reports/charts/frame.js';
 import { type Choice, choose, chooseCharts } from '../../../../reports/charts/index.js';
 import { systemCharts } from '../../../../reports/charts/system.js';
 import type { Source } from '../../../../reports/charts/text.js';
+import { forPhone } from '../../../../reports/charts/width.js';
 import { phaseTable } from '../../../../reports/pages/phase-table.js';
 import { answerOf } from '../../../../reports/pages/run-answer.js';
 import { checksOf } from '../../../../reports/pages/run-overview.js';
@@ -67,7 +68,8 @@ const lightened = ({
 /** @param caveat marks the charts as provisional. It is drawn in them, so that a saved image has it too. */
 const pictures = <Data>({ drawn }: Choice<Data>, data: Data, caveat?: string): readonly Picture[] =>
   drawn.map(({ name, title, question, howToRead, spec: specOf }) => {
-    const spec = caveat ? withSubtitle(specOf(data), caveat) : specOf(data);
+    const build = () => (caveat ? withSubtitle(specOf(data), caveat) : specOf(data));
+    const spec = build();
     const { title: drawnTitle, usermeta } = spec as {
       title?: { text: string[] };
       usermeta?: { notes: string[] };
@@ -80,6 +82,7 @@ const pictures = <Data>({ drawn }: Choice<Data>, data: Data, caveat?: string): r
       finding: [drawnTitle?.text ?? question].flat().join(' '),
       howToRead: notes,
       spec,
+      phoneSpec: forPhone(build),
       isProvisional: caveat !== undefined,
     };
   });

@@ -1,4 +1,5 @@
 /** The charts. A worker draws them one at a time: the main chart at once, and the others when they come into view. */
+import { legibleWidth, PHONE } from '../../../../reports/pages/phone.js';
 import { printable } from '../../../../reports/pages/printable.js';
 import { button, byId, html, refill, workerAddress } from '../dom.js';
 import type { Painted, Picture } from '../messages.js';
@@ -10,6 +11,8 @@ export function createCharts() {
   const lead = byId('lead');
   const others = byId('charts');
   let worker: Worker | undefined;
+  const phone = matchMedia(PHONE);
+  let shown: readonly Picture[] = [];
   let waiting: Picture[] = [];
   let isBusy = false;
   let isInView = false;
@@ -33,9 +36,13 @@ export function createCharts() {
       isBusy = false;
       drawNext();
     };
-    worker.postMessage(chart);
+    worker.postMessage({ name: chart.name, spec: phone.matches ? chart.phoneSpec : chart.spec });
   }
 
+  phone.onchange = () => {
+    waiting = [...shown];
+    drawNext();
+  };
   addEventListener('pointerover', showValues);
   new IntersectionObserver((entries) => {
     isInView = entries.at(-1)!.isIntersecting;
@@ -46,10 +53,12 @@ export function createCharts() {
     /** Marks the charts as outdated. They stay visible in grey until new ones are drawn. */
     outdate(): void {
       version++;
+      shown = [];
       waiting = [];
       for (const element of document.querySelectorAll('figure')) element.classList.add('outdated');
     },
     show(charts: readonly Picture[]): void {
+      shown = charts;
       waiting = [...charts];
       const [first, ...rest] = charts.map(elementOf);
       refill(lead, [first ?? html('p', {}, 'This result has no chart.')]);
@@ -63,6 +72,7 @@ export function createCharts() {
 function imageOf(svg: string, label: string): HTMLElement {
   const image = html('div', { class: 'chart', role: 'img', 'aria-label': label });
   image.innerHTML = svg;
+  image.style.setProperty('--legible', `${legibleWidth(svg)}px`);
   for (const title of image.querySelectorAll('title')) {
     title.parentElement!.dataset.values = title.textContent;
     title.remove();
