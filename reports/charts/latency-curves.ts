@@ -29,12 +29,13 @@ export interface Curve {
 }
 
 /** Whether a bound covers the same operations as its curve, and not only those of a window or of the faults. */
-export const isOfCurve = ({ series }: BoundedSeries): boolean =>
-  series.during === 'always' && !series.isWindowed;
+export const isOfCurve = ({ series, metric }: BoundedSeries): boolean =>
+  series.during === 'always' && !series.isWindowed && metric.period === undefined;
 
 /**
- * Selects the curves to draw, those with the most important bounds first. `left` counts the omitted curves. The curve of
- * all operations of a client group is drawn if it has a bound or if there is only one kind of operation.
+ * Selects the curves to draw, those with the most important bounds first. `left` counts the omitted curves. A client
+ * group with bounds has only the curves that they apply to, which others could hide. Any other group has a curve for each
+ * kind of operation.
  */
 export function latencyCurves(data: ReportData): { curves: readonly Curve[]; left: number } {
   // Quantiles 0 and 1 (the minimum and maximum) cannot be drawn on the logarithmic axes of these charts.
@@ -45,18 +46,18 @@ export function latencyCurves(data: ReportData): { curves: readonly Curve[]; lef
       ? [{ ...bound, quantile: bound.series.statistic.quantile }]
       : [],
   );
-  const bounded = [...bounds.filter(isOfCurve), ...bounds]
-    .map(({ series }) => populationOf(series))
-    .filter((name) => groups.has(name));
+  const bounded = bounds.map(({ series }) => populationOf(series)).filter((name) => groups.has(name));
   const partsOf = (client: string) =>
     new Set(all.filter((row) => row.client === client && row.operation !== 'all').map((row) => row.operation))
       .size;
   const useful = [...groups].flatMap(([name, [first]]) =>
     (first!.operation === 'all') === partsOf(first!.client) < 2 || !groups.has(first!.client) ? [name] : [],
   );
-  const names = [...new Set([...bounded, ...useful])].filter((name) =>
-    groups.get(name)!.some(({ missing }) => missing === undefined),
-  );
+  const hasPoints = (name: string) => groups.get(name)!.some(({ missing }) => missing === undefined);
+  const clientOf = (name: string) => groups.get(name)![0]!.client;
+  const boundedClients = new Set(bounded.filter(hasPoints).map(clientOf));
+  const others = useful.filter((name) => !boundedClients.has(clientOf(name)));
+  const names = [...new Set([...bounded, ...others])].filter(hasPoints);
   const drawn = names.slice(0, CURVES_MAX);
   const curves = shortNames(drawn, 26).map((series, i): Curve => {
     const sorted = groups.get(drawn[i]!)!.toSorted((a, b) => a.quantile - b.quantile);

@@ -76,13 +76,15 @@ function spec(data: ReportData): Spec {
     y: HEIGHT - pixelOn(y, own.at(-1)!.latency_ms, HEIGHT),
   }));
   const layer = [
-    ...lines.flatMap(({ rows: own, color }) =>
-      curveLayers(own, { x, y, color: { value: color } }, { statistic: 'latency_ms' }),
-    ),
+    ...lines
+      .toReversed()
+      .flatMap(({ rows: own, color }) =>
+        curveLayers(own, { x, y, color: { value: color } }, { statistic: 'latency_ms' }),
+      ),
     ...percentileBounds(lines, { x, y, width, height: HEIGHT }),
     ...lineLabels(ends, width, HEIGHT),
   ];
-  const lead = bounds.find(isOfCurve);
+  const lead = bounds.find(({ verdict }) => verdict === 'fail') ?? bounds.find(isOfCurve);
   return runFrame(
     data,
     {

@@ -1,13 +1,15 @@
 /** Draws the bounds in the chart of latency percentiles, each with the value and the interval that the result prints. */
 
 import type { Spec } from '../../src/analysis/results/chart.js';
+import { linesOf } from './frame.js';
 import { type Box, freePlace } from './free-place.js';
 import { type CurveBound, isOfCurve, type LatencyRow } from './latency-curves.js';
 import { group } from './marks.js';
 import { around, type Plot } from './panel-labels.js';
 import { outlinedTextsAt, pixelOn } from './pixels.js';
 import { brief, briefValue, quantileName, short } from './text.js';
-import { FAILING, INK, LABEL_SIZE, textWidth } from './theme.js';
+import { FAILING, INK, widestOf } from './theme.js';
+import { periodOf } from './verdicts.js';
 
 /** A curve whose points and bounds have their places on the axis of percentiles. */
 interface Line {
@@ -42,14 +44,18 @@ export function percentileBounds(lines: readonly Line[], plot: Omit<Plot, 'rows'
       { x: dash.x - 6, x2: dash.x + 6, y: top! - 5, y2: bottom! + 5 },
     ];
   });
-  const labels = bounds.map((bound) => {
-    const text = labelOf(bound, lines.length > 1 ? bound.line.name : undefined);
+  const labels = bounds.flatMap((bound) => {
+    const texts = linesOf(labelOf(bound, lines.length > 1 ? bound.line.name : undefined), width - 10);
+    const size = { width: widestOf(texts), height: LINE * texts.length };
     const at = pointAt(bound.one_in, bound.metric.bound);
     const distance = (box: Box) =>
-      Math.max(0, box.x - at.x, at.x - box.x2) + 2 * Math.abs(box.y + LINE / 2 - at.y) + box.y / height;
-    const box = freePlace({ width: textWidth(text, LABEL_SIZE), height: LINE }, plot, taken, curve, distance);
+      Math.max(0, box.x - at.x, at.x - box.x2) +
+      2 * Math.abs(box.y + size.height / 2 - at.y) +
+      box.y / height;
+    const box = freePlace(size, plot, taken, curve, distance);
     taken.push({ ...box, x: box.x - 8, x2: box.x2 + 8 });
-    return { text, x: box.x, y: box.y + LINE / 2, color: bound.verdict === 'fail' ? FAILING : INK.text };
+    const color = bound.verdict === 'fail' ? FAILING : INK.text;
+    return texts.map((text, i) => ({ text, x: box.x, y: box.y + (i + 0.5) * LINE, color }));
   });
   const marks = bounds.flatMap((each) => {
     const { bound, value, ciLow: low, ciHigh: high } = each.metric;
@@ -76,10 +82,9 @@ export function percentileBounds(lines: readonly Line[], plot: Omit<Plot, 'rows'
 
 /** For example `users.read p99: 41 ms, bound 50 ms`. */
 function labelOf({ quantile, metric, series }: CurveBound, name: string | undefined): string {
-  const period = series.during === 'always' ? '' : ` ${series.during}`;
   const subject = series.isWindowed
-    ? short(metric.name, 44)
-    : `${name === undefined ? '' : `${name} `}${quantileName(quantile)}${period}`;
+    ? short(metric.name, 64)
+    : `${name === undefined ? '' : `${name} `}${quantileName(quantile)}${periodOf({ metric, series })}`;
   const measured = metric.value === null ? '' : `${briefValue(metric, 'ms')}, `;
   return `${subject}: ${measured}bound ${brief(metric.bound, 'ms')}`;
 }

@@ -8,7 +8,7 @@ import type {
   Result,
 } from '../../src/analysis/results/result.js';
 import { inReportOrder } from '../../src/analysis/results/subject.js';
-import { brief, briefValue, capital, counted, quantileName, range } from './text.js';
+import { brief, briefValue, capital, counted, quantileName, range, seconds } from './text.js';
 
 export interface Bounded extends ExpectationResult {
   readonly metric: MetricResult;
@@ -68,11 +68,11 @@ export const violates = ({ better, bound }: MetricResult, value: number): boolea
 
 /** For example `p99 latency of shoppers is 412 ms, within the bound of 500 ms`. */
 export function verdictTitle(bounded: Bounded): string {
-  const { text, verdict, observed, metric, series } = bounded;
+  const { text, verdict, observed, metric, series, isCutShort } = bounded;
   const { value, unit, better, missing } = metric;
   const subject = subjectOf(bounded);
   const bound = brief(metric.bound, unit);
-  const stated = `${subject} is ${briefValue(metric, unit)}`;
+  const stated = `${subject} is ${briefValue(metric, unit)}${isCutShort ? ' so far' : ''}`;
   if (value !== null && verdict === 'pass')
     return `${stated}, ${better === 'lower' ? 'within the bound' : 'which meets the minimum'} of ${bound}`;
   if (value !== null && verdict === 'inconclusive')
@@ -105,5 +105,11 @@ function subjectOf({ metric, series }: Bounded): string {
   const latency = `${series.statistic.kind === 'quantile' ? statisticName(series) : capital(statisticName(series))} ${series.measuredAt === 'wait' ? 'waiting time' : 'latency'}`;
   const name = isLatency(series) ? latency : NAMES[series.statistic.kind];
   if (name === undefined) return metric.name;
-  return `${name} of ${populationOf(series)}${series.during === 'always' ? '' : ` ${series.during}`}`;
+  return `${name} of ${populationOf(series)}${periodOf({ metric, series })}`;
+}
+
+/** The part of the run that a value covers, such as ` during faults`. It is empty for the whole run. */
+export function periodOf({ metric: { period }, series }: Pick<BoundedSeries, 'metric' | 'series'>): string {
+  if (series.during !== 'always') return ` ${series.during}`;
+  return period ? ` from ${seconds(period.from_s)} to ${seconds(period.to_s)}` : '';
 }

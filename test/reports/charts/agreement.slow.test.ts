@@ -89,11 +89,26 @@ describe('the tail chart', () => {
   test.each([
     ['', 'p99(users) < 1s', ['users']],
     ['', 'p99(users.read) < 1s', ['users.read']],
-    [', operations: { read: 50%, write: 50% }', 'p99(users) < 1s', ['users', 'users.read', 'users.write']],
-  ])('has lines only for named operations, with "%s" and %s', async (clients, bound, names) => {
-    const { curves } = latencyCurves(await plain(clients, bound));
-    expect(curves.map(({ name }) => name).filter((name) => names.includes(name) || name !== 'users')).toEqual(
-      names,
+    [', operations: { read: 50%, write: 50% }', 'p99(users) < 1s', ['users']],
+    [', operations: { read: 50%, write: 50% }', 'availability(users) > 9%', ['users.read', 'users.write']],
+  ])(
+    'has lines only for what is bounded, or else for named operations, with "%s" and %s',
+    async (clients, bound, names) => {
+      const { curves } = latencyCurves(await plain(clients, bound));
+      expect(curves.map(({ name }) => name)).toEqual(names);
+    },
+  );
+
+  test('leads with the bound that fails, and says if a value covers only a part of the run', async () => {
+    const data = await run(`
+nodes: { api: { model: service, params: { operations: { view: [ wait 5ms ], buy: [ call pay ] } } }, pay: { model: service, params: { operations: [ wait exponential(20ms) ] } } }
+clients: { users: { target: api, arrivals: poisson(60/s), operations: { view: 50%, buy: 50% } } }
+faults: [ { at: 20s, for: 20s, slow: pay, by: 10 } ]
+expect: [ p90(users.view) < 60ms, p90(users.buy) < 100ms in every 10s ]`);
+    const spec = specsOf(data).get('latency-percentiles')!;
+    expect(titleIn(spec)).toMatch(/^p90\(users.buy\) in the worst 10s is .*, above the bound of 100 ms$/);
+    expect(await drawnTexts(spec)).toContainEqual(
+      expect.stringMatching(/^users.view p90 from 20 s to 4\d s: /),
     );
   });
 
