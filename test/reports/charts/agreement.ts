@@ -172,13 +172,15 @@ function percentileProblems(
   return [...named, ...points];
 }
 
-/** A bound is that of an expectation, in its unit or in percent, or the capacity of a store. So are a value and an interval that go with it. */
+/** A bound is that of an expectation, in its unit, in percent or as an error rate, or the capacity of a store. So are a value and an interval that go with it. */
 function boundProblems(drawn: readonly Fields[], result: object): (string | false)[] {
   const metrics = metricsIn(result).map(({ metric }) => metric);
   const capacities = [...objectsIn(result)].map(({ storeServers }) => storeServers);
   return drawn.map(({ bound, value, low, high, one_in }) => {
+    const isErrorRate = (metric: MetricResult) =>
+      metric.row.metric === 'availability' && Math.abs(1 - metric.bound - bound) < 1e-9;
     const agrees = (metric: MetricResult) =>
-      [metric.bound, 100 * metric.bound].includes(bound) &&
+      ([metric.bound, 100 * metric.bound].includes(bound) || isErrorRate(metric)) &&
       (one_in === undefined ||
         [metric.value, metric.ciLow, metric.ciHigh].join() === [value, low, high].join());
     return (
@@ -236,4 +238,40 @@ function bandProblems(rows: readonly Fields[]): (string | false)[] {
     );
   });
   return [...ofBands, ...ofOrder];
+}
+
+/**
+ * Each point of a sweep or a search must have a value that the result has at the same place. If the bound on a
+ * percentile is decided there, the curve of that percentile must have the deciding value.
+ */
+export function pointProblems(
+  spec: Spec,
+  { points = [], parameters = [], variants = [], curve = [] }: Fields,
+): string[] {
+  const sources = [
+    ...points.map((point: Fields) => ({
+      ...point,
+      xs: point.at.map((index: number, i: number) => parameters[i].values[index].number),
+    })),
+    ...[...variants, ...curve].map((step) => ({ ...step, xs: [step.number] })),
+  ];
+  const drawn = rowsIn(spec)
+    .flat()
+    .filter(({ series, x, value }) => series !== undefined && x !== undefined && value !== undefined);
+  const problems = drawn.flatMap(({ series, x, value, missing }) => {
+    const own = sources.filter(({ xs }) => xs.includes(x));
+    const known = [...objectsIn(own)].flatMap((each) =>
+      typeof each.value === 'number' ? [each.value, 100 * each.value, 100 * (1 - each.value)] : [],
+    );
+    const deciding = metricsIn(own).find(
+      ({ verdict, metric: { row, value } }) =>
+        verdict !== 'inconclusive' && value !== null && row.quantile === Number(`${series.slice(1)}e-2`),
+    );
+    const isRight =
+      value === null
+        ? deciding === undefined || missing === 'off the scale'
+        : known.some((each) => Math.abs(each - value) <= 1e-9 * Math.abs(value));
+    return isRight ? [] : `the point of ${series} at ${x} is ${value}, which is not the value in the result`;
+  });
+  return [...new Set(problems)];
 }
