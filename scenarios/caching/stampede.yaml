@@ -13,7 +13,9 @@ warmUp: 1s
 runs: 5
 nodes:
   cache: { model: caching/cache, params: { upstream: db, ttl: 3s, start: cold } }
-  db: { model: service, params: { kind: store, threads: 8, operations: [ compute lognormal(p50=100ms, p99=130ms) ] } }
+  db:
+    model: service
+    params: { kind: store, cores: 8, threads: 8, operations: [ compute lognormal(p50=100ms, p99=130ms) ] }
 network: { latency: 0.25ms }
 clients:
   users: { target: cache, arrivals: poisson(300/s), keys: uniform(1) }

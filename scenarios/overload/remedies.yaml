@@ -19,7 +19,7 @@ nodes:
     model: service
     params: { operations: [ call api ] }
     calls: { api: { timeout: 500ms } }
-  api: { model: service, params: { threads: 4, operations: [ compute lognormal(p50=19ms, p99=40ms) ] } }
+  api: { model: service, params: { cores: 4, threads: 4, operations: [ compute lognormal(p50=19ms, p99=40ms) ] } }
 network: { latency: 0.5ms }
 clients:
   users:
