@@ -12,7 +12,11 @@ runs: 5
 nodes:
   db:
     model: transactions/store
-    params: { isolation: serializable-snapshot, cores: 8, roundTrip: 'lognormal(p50=0.5ms, p99=2ms)' }
+    params:
+      isolation: serializable-snapshot
+      cores: 8
+      service: exponential(100us)
+      roundTrip: lognormal(p50=0.5ms, p99=2ms)
     disk: { sync: 1ms }
 clients:
   app:
