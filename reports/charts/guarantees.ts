@@ -169,12 +169,12 @@ function draw(
     expectations.map(({ name }) => name),
     36,
   );
-  const isTurned = names.some(
-    (name) => wrap(name, cell / 7).length > 2 || widestOf(name.split(' ')) > cell - 6,
-  );
+  const wrapped = (name: string) =>
+    wrap(name, Math.max(cell / 7, ...name.split(' ').map(({ length }) => length)));
+  const isTurned = names.some((name) => wrapped(name).length > 2 || widestOf(name.split(' ')) > cell - 6);
   const headings = blocks.flatMap((_, block) =>
     names.flatMap((name, i) =>
-      (isTurned ? [name] : wrap(name, cell / 7)).map((text, line) => ({
+      (isTurned ? [name] : wrapped(name)).map((text, line) => ({
         text,
         x: start(block) + (i + 0.5) * cell,
         y: bottom + (isTurned ? 5 : 11 + 14 * line),

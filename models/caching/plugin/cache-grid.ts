@@ -25,7 +25,7 @@ import type { CacheOverTime } from './cache-definition.js';
 /** The name of the hit ratio in the rows of a result. */
 const HIT_RATIO = 'reads served from the cache';
 const GAP = 14;
-/** Narrower columns could not be read, so the chart scrolls on a phone. */
+/** Narrower columns could not be read, so a phone has several grids below each other. */
 const COLUMN_MIN = 100;
 const HEIGHT = 66;
 /** The axis of the store's load ends at this multiple of its capacity, so that the capacity stays visible. */
@@ -108,15 +108,29 @@ export function cacheGrid(
   variants: readonly CacheVariant[],
   outcomeOf: (variant: CacheVariant) => string,
 ): Spec {
+  const fitting = Math.floor((plotWidth() + GAP) / (COLUMN_MIN + GAP));
+  const columns = Math.ceil(variants.length / Math.ceil(variants.length / fitting));
+  const width = Math.floor((plotWidth() + GAP) / columns) - GAP;
+  const parts = Map.groupBy(variants, (_, i) => Math.floor(i / columns)).values();
+  const grids = [...parts].map((shown) => gridOf(shown, variants, width, outcomeOf));
+  return grids.length === 1 ? grids[0]! : { vconcat: grids };
+}
+
+/** The columns of the variants in `shown`, on scales that suit all `variants`. */
+function gridOf(
+  shown: readonly CacheVariant[],
+  variants: readonly CacheVariant[],
+  width: number,
+  outcomeOf: (variant: CacheVariant) => string,
+): Spec {
   const metrics = metricsOf(variants);
-  const width = Math.max(COLUMN_MIN, Math.floor((plotWidth() + GAP) / variants.length) - GAP);
   const concat = metrics.flatMap((metric, row) => {
     const limit = highest(variants.map((each) => metric.limit?.(each)?.value ?? 0));
     const most = highest(
       variants.flatMap((each) => measuredOf(each).map((window) => metric.of(window) ?? 0)),
     );
     const top = Math.max(1.3 * limit, Math.min(most, limit * (metric.cutAt ?? 0) || most));
-    return variants.map((variant, column): Spec => {
+    return shown.map((variant, column): Spec => {
       const isFirst = column === 0;
       const axis = {
         title: isFirst ? metric.title : null,
@@ -146,7 +160,7 @@ export function cacheGrid(
       };
     });
   });
-  return { columns: variants.length, spacing: { column: GAP - 4, row: 8 }, concat };
+  return { columns: shown.length, spacing: { column: GAP - 4, row: 8 }, concat };
 }
 
 interface Place {
