@@ -19,7 +19,13 @@ import { brief, counted, listed, number, quantity, shortNames } from './text.js'
 import { INK, LABEL_SIZE, textWidth, widestOf } from './theme.js';
 import { contentWidth } from './width.js';
 
-const FILLS = { within: '#d6ecf7', over: '#f8cdb4', overloaded: '#e8915c', empty: '#f1f1f1' };
+const FILLS = {
+  within: '#d6ecf7',
+  open: '#f6e9a8',
+  over: '#f8cdb4',
+  overloaded: '#e8915c',
+  empty: '#f1f1f1',
+};
 /** Values that span more than this factor get a logarithmic scale. */
 const LOG_FROM = 8;
 const ROW_MAX = 40;
@@ -40,11 +46,11 @@ export const heatMap: Chart<SweepResult> = {
 
 /** The class of a cell. `scaled` cells are coloured by their value. */
 function kindOf(
-  { value, saturated, unmeasurable }: Combination,
+  { value, saturated, unmeasurable, isUndecided }: Combination,
   { limit, marksSaturated }: HeatView,
 ): keyof typeof FILLS | 'scaled' {
   if (value === null) return unmeasurable ? 'overloaded' : 'empty';
-  if (limit !== undefined) return value < limit ? 'within' : 'over';
+  if (limit !== undefined) return isUndecided ? 'open' : value < limit ? 'within' : 'over';
   return marksSaturated && saturated ? 'overloaded' : 'scaled';
 }
 
@@ -119,11 +125,12 @@ function spec(result: SweepResult): Spec {
   const bound = limit === undefined ? '' : quantity(limit, 'ms');
   const labels = {
     within: `below ${bound}`,
+    open: 'inconclusive',
     over: `${bound} or more`,
     overloaded: 'saturated',
     empty: 'no value',
   };
-  const key = (['within', 'over', 'overloaded', 'empty'] as const)
+  const key = (['within', 'open', 'over', 'overloaded', 'empty'] as const)
     .filter((kind) => tiles.some((tile) => tile.kind === kind))
     .map((kind) => ({ text: labels[kind], color: FILLS[kind] }));
   const layer = [
@@ -144,14 +151,15 @@ function spec(result: SweepResult): Spec {
   );
 }
 
-/** The edges between the cells that meet the bound and their neighbours that exceed it. */
+/** The edges between the cells that meet the bound and their neighbours that are not shown to meet it. */
 function boundary(
   view: HeatView,
   { width, height }: { width: number; height: number },
   total: number,
 ): Spec[] {
   const kinds = new Map(view.all.map((each) => [`${each.x} ${each.y}`, kindOf(each, view)]));
-  const isOver = (x: number, y: number) => ['over', 'overloaded'].includes(kinds.get(`${x} ${y}`) ?? '');
+  const isOver = (x: number, y: number) =>
+    ['open', 'over', 'overloaded'].includes(kinds.get(`${x} ${y}`) ?? '');
   const edge = (x: number, y: number, x2: number, y2: number) => ({
     x: Math.round(x * width),
     x2: Math.round(x2 * width),

@@ -11,7 +11,7 @@ import {
   type Subject,
   subjectsOf,
 } from './sweep-times.js';
-import { boundOn, errorsOf, measuredText } from './sweep-values.js';
+import { boundOn, errorsOf, measuredText, withDecidingValue } from './sweep-values.js';
 import { varyingParameters } from './sweep-variants.js';
 import { isFailure, isUnbounded } from './unmeasured.js';
 
@@ -28,6 +28,8 @@ export interface Combination {
   /** Whether the percentile cannot be measured because operations fail or a backlog grows. */
   readonly unmeasurable: boolean;
   readonly saturated: boolean;
+  /** Whether the runs leave open on which side of its bound the value lies. */
+  readonly isUndecided: boolean;
 }
 
 export interface HeatView {
@@ -61,7 +63,8 @@ export function heatView(result: SweepResult): HeatView | undefined {
   const all = rows.flatMap((row, y) =>
     columns.map((column, x): Combination => {
       const point = result.points.find(({ at }) => at[across] === column && at[up] === row);
-      const metric = point && rowAt(point, subject, level);
+      const own = point && rowAt(point, subject, level);
+      const metric = own && withDecidingValue(own, point);
       const value = metric?.value ?? null;
       return {
         x,
@@ -70,6 +73,7 @@ export function heatView(result: SweepResult): HeatView | undefined {
         why: value === null ? whyNot(point, metric, subject) : '',
         unmeasurable: isUnbounded(metric?.missing),
         saturated: point !== undefined && isSaturated(point),
+        isUndecided: boundOn(own, point?.expectations)?.verdict === 'inconclusive',
       };
     }),
   );

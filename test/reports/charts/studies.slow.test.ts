@@ -6,6 +6,7 @@ import { afterAll, expect, test } from 'vitest';
 import { legibleWidth } from '../../../reports/pages/phone.js';
 import { foretellIn } from '../../support/foretell.js';
 import { disagreements, pointProblems } from './agreement.js';
+import { rowsIn } from './contract.js';
 import { legibilityProblems } from './legibility.js';
 
 const DESIGNS = {
@@ -79,6 +80,20 @@ test.each([
   expect(phoneSvgs.length).toBeGreaterThanOrEqual(charts.length);
   expect(phoneSvgs.flatMap((svg) => legibilityProblems(svg, true))).toEqual([]);
   expect(Math.max(...phoneSvgs.map(legibleWidth))).toBeLessThanOrEqual(390);
+});
+
+test('a heat map colours each cell as its verdict says', () => {
+  const { result, charts } = written(
+    'sweep queue --vary nodes.api.params.cores=2,3 --set clients.users.arrivals=poisson(60/s..90/s:4) --set expect=[p99(users)<200ms]',
+  );
+  const tiles = charts.flatMap(({ spec }) => rowsIn<{ x: string; y: string; kind: string }>(spec, 'kind'));
+  const kinds = { pass: /within/, inconclusive: /open|empty/, fail: /over/ };
+  const verdicts = result.points.map(({ at, expectations: [{ verdict }] }) => {
+    const values = at.map((index: number, i: number) => `${result.parameters[i].values[index].number}`);
+    expect(tiles.find(({ x, y }) => values.includes(x) && values.includes(y))!.kind).toMatch(kinds[verdict]);
+    return verdict;
+  });
+  expect(new Set(verdicts).size).toBe(3);
 });
 
 test('control: a point that leaves its row, and a failing point that is left out, are noticed', () => {
