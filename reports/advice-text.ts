@@ -140,10 +140,10 @@ export function costChangeText({ unit, before, after }: NonNullable<Remedy['cost
 export const placeOfFactor = ({ group = '', callee }: Factor): string =>
   callee === undefined ? group : edgeName({ from: group, to: callee });
 
-export const causeLabel = (factors: readonly Factor[], { cause }: Pick<Result, 'cause'>): string =>
+export const causeLabel = (factors: readonly Factor[], cause: Result['cause']): string =>
   // A fault that was confirmed has the label "Cause" already.
   isBottleneck(factors) ? 'Bottleneck' : cause?.faults.length ? 'Weak point' : 'Cause';
 
 /** Names a cause in a chart, as in `the bottleneck is the cores of db`. */
 export const causeClause = (factors: readonly Factor[], result: Pick<Result, 'cause'>): string =>
-  `the ${causeLabel(factors, result).toLowerCase()} is ${listed(factors.map(({ subject }) => subject))}`;
+  `the ${causeLabel(factors, result.cause).toLowerCase()} is ${listed(factors.map(({ subject }) => subject))}`;

@@ -31,7 +31,7 @@ export function causeRemarks({ diagnosis, cause }: Pick<Result, 'diagnosis' | 'c
   const [first, second] = diagnosis?.causes ?? [];
   const path = diagnosis?.unloaded ? [remark('Path', unloadedText(diagnosis.unloaded))] : [];
   if (first === undefined) return path;
-  const label = causeLabel(first, { cause });
+  const label = causeLabel(first, cause);
   const given = second === undefined ? '' : `, together with ${causeText(second)}`;
   const apart = diagnosis!.isWorkaround
     ? '. The first remedy leaves that as it is, and works around it with a setting that the file does not use'
