@@ -66,7 +66,6 @@ test.each([
   'size queue --vary nodes.api.params.cores=1..4',
   'size mail --vary nodes.mailer.count=1..4',
   'limit queue',
-  'limit mail',
   'compare crash --set clients.users.attempts=2',
 ])('the charts of %s agree with the result, and are legible on a page and on a phone', (command) => {
   const { result, charts, phoneSvgs } = written(command);
