@@ -161,6 +161,8 @@ export const byName = (
 function legendOf(names: readonly string[], title: string | null): Spec | null {
   if (names.length < 2) return null;
   const widest = names.reduce((max, name) => Math.max(max, textWidth(name, LABEL_SIZE)), 0) + 30;
-  const columns = Math.max(1, Math.floor((plotWidth() - textWidth(title ?? '', LABEL_SIZE)) / widest));
+  // A legend begins below the drawing area, which long names push far to the right on a phone.
+  const room = isForPhone() ? contentWidth() / 2 : plotWidth();
+  const columns = Math.max(1, Math.floor((room - textWidth(title ?? '', LABEL_SIZE)) / widest));
   return columns < 4 && columns < names.length ? { title, columns } : { title };
 }

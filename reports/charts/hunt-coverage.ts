@@ -7,7 +7,7 @@ import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ConditionCoverage, HuntResult } from '../../src/analysis/results/hunt.js';
 import { nameAxis } from './axes.js';
 import { type CellRow, cells, lightToDark } from './cells.js';
-import { frame, sentences } from './frame.js';
+import { frame, sentences, stacked } from './frame.js';
 import { counted, percent, short, shortNames } from './text.js';
 import { LABEL_SIZE, textWidth, widestOf } from './theme.js';
 import { contentWidth, isForPhone, widthBeside } from './width.js';
@@ -16,6 +16,8 @@ const NEVER = '#f1f1f1';
 const ANY = 'any run';
 const CELL_MAX = 92;
 const CELL_MIN = 46;
+/** On a phone, further kinds of faults go into grids below the first. */
+const PHONE_COLUMNS = 4;
 const ROW = 20;
 const ROWS_MAX = 60;
 /** Cells with at least this share are too dark for black text. */
@@ -85,25 +87,36 @@ function spec(result: HuntResult): Spec {
     texts,
     Math.max(36, Math.floor((contentWidth() - 16 - CELL_MIN * kinds.length) / 6.3)),
   );
+  const columns = Math.min(kinds.length, isForPhone() ? PHONE_COLUMNS : Infinity);
   const width = Math.min(
-    Math.max(widthBeside(names), isForPhone() ? CELL_MIN * kinds.length : 0),
-    CELL_MAX * kinds.length,
+    Math.max(widthBeside(names), isForPhone() ? CELL_MIN * columns : 0),
+    CELL_MAX * columns,
   );
   const rows = rowsOf(shown, names, result);
-  const fits = rows.every(({ text }) => textWidth(text, LABEL_SIZE) <= width / kinds.length - 2);
-  const encoding = {
-    x: nameAxis('fault', kinds, {
+  const fits = rows.every(({ text }) => textWidth(text, LABEL_SIZE) <= width / columns - 2);
+  const encodingOf = (own: readonly string[]) => ({
+    x: nameAxis('fault', own, {
       title: 'while a fault of this kind was active',
       orient: 'top',
-      ...headerLayout(kinds, width / kinds.length),
+      ...headerLayout(kinds, width / columns),
     }),
     y: nameAxis('condition', names, { labelOverlap: false, grid: false, labelPadding: 6 }),
-  };
+  });
   const color = lightToDark(
     'share',
     { domain: [0, 1] },
     { title: 'share of runs', format: '.0%', tickCount: 5 },
   );
+  const drawn = fits ? rows : rows.map((row) => ({ ...row, text: row.share === null ? row.text : '' }));
+  const grids = [...Map.groupBy(kinds, (_, i) => Math.floor(i / columns)).values()].map((own) => ({
+    width: (width * own.length) / columns,
+    height: ROW * shown.length,
+    layer: cells(
+      drawn.filter(({ fault }) => own.some((kind) => kind === fault)),
+      encodingOf(own),
+      fits ? { ...color, legend: null } : color,
+    ),
+  }));
   const rest = conditions.length - shown.length;
   return frame(
     { scenario, version, seeds: `${counted(seeds.done, 'run')} starting at seed ${short(seeds.first, 40)}` },
@@ -112,14 +125,6 @@ function spec(result: HuntResult): Spec {
       subtitle: ['Each cell is the share of runs that reached the condition; × means that none did.'],
       notes: [rest > 0 && `${rest} more conditions are in the table.`],
     },
-    {
-      width,
-      height: ROW * shown.length,
-      layer: cells(
-        fits ? rows : rows.map((row) => ({ ...row, text: row.share === null ? row.text : '' })),
-        encoding,
-        fits ? { ...color, legend: null } : color,
-      ),
-    },
+    stacked(grids, 'shared'),
   );
 }
