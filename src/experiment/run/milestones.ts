@@ -35,7 +35,7 @@ export function timersOf(scenario: Scenario): Timer[] {
 
 /** The times of the pieces of work that the file describes, in ascending order. */
 export const workTimesOf = ({ timing }: Scenario): Duration[] =>
-  timing!.timers.flatMap(({ kind, length }) => (kind === 'work' ? length : []));
+  timing?.timers.flatMap(({ kind, length }) => (kind === 'work' ? length : [])) ?? [];
 
 export const slowestWorkOf = (scenario: Scenario): Duration => workTimesOf(scenario).at(-1) ?? 0;
 

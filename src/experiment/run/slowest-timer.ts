@@ -30,7 +30,7 @@ const durationsOf = ({ scenario: { nodes }, models }: Loaded): Duration[] =>
   );
 
 /** The times after which a caller or a model may stop waiting. */
-export const timersOf = (loaded: Loaded): Duration[] => [
+export const waitLimitsOf = (loaded: Loaded): Duration[] => [
   ...durationsOf(loaded),
   ...[POLICY_DEFAULTS, ...policiesIn(loaded.scenario)].flatMap(({ timeout, deadline }) => [
     timeout,

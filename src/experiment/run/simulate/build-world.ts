@@ -30,7 +30,7 @@ import { partMeasures, wholeMeasures } from '../../../sim/world/part-measures.js
 import { resolve } from '../../../sim/world/selector.js';
 import type { Trace } from '../../../sim/world/trace.js';
 import { World } from '../../../sim/world/world.js';
-import { timersOf } from '../slowest-timer.js';
+import { waitLimitsOf } from '../slowest-timer.js';
 import { slotsIn } from './deployments.js';
 import { checksHistory, isDisturbed, isLossy, loweringOf } from './engine.js';
 import { type Needs, needsWholeLogs } from './needs.js';
@@ -86,7 +86,7 @@ export function buildWorld(
   const host = isCompiled ? new Host(new Tier(world, trace, isLossy(scenario))) : undefined;
   const programs = programsOf(world, scenario, models, options.journal);
   const slots = slotsIn(scenario.nodes, models);
-  const timers = scenario.timing && checksHistory(scenario) ? timersOf({ scenario, models }) : [];
+  const timers = scenario.timing && checksHistory(scenario) ? waitLimitsOf({ scenario, models }) : [];
   const numbers = numberNodes(scenario.nodes, slots);
   const holders = new Set(scenario.clients.flatMap((each) => holdersOf(scenario, each)));
   for (const group of scenario.nodes) {
