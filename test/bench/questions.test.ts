@@ -138,6 +138,28 @@ test('each failing design has a row, and each of their rows has a file', () => {
   expect(files.toSorted()).toEqual(named.toSorted());
 });
 
+test.each([
+  ['size-workers', { answer: { number: 8 } }, { answer: { number: 9 } }],
+  ['size-wrong-tier', { variants: [FAIL, FAIL] }, { variants: [FAIL, PASS] }],
+  [
+    'size-pool',
+    {
+      variants: [
+        { ...FAIL, number: 5 },
+        { ...PASS, number: 6 },
+      ],
+    },
+    {
+      variants: [
+        { ...FAIL, number: 6 },
+        { ...PASS, number: 7 },
+      ],
+    },
+  ],
+])('%s accepts its known answer, and no other', (name, right, wrong) => {
+  expect([right, wrong].map((each) => FAILING_ROWS[name]!.problemsOf(each).length)).toEqual([0, 1]);
+});
+
 test('a failing design is wrong if it passes, if its search is cut off, or if it loses its remedy', () => {
   const { problemsOf } = FAILING_ROWS['api-cpu']!;
   const right = { ...FAIL, ...advice('api.params.cores', '3'), diagnosis: { complete: true } };
