@@ -47,8 +47,9 @@ export function evaluateRecovery(
     return enough < Infinity ? `; a run of ${formatDuration(1.1 * enough, 2)} would be long enough` : '';
   };
   if (from >= duration) return inconclusiveBecause('too short', `the run ends less than ${later}${longer()}`);
-  const without = disturbance.without();
-  const stopped = record.stopped ?? without.stopped;
+  // A run that was stopped is not compared, so it needs no baseline.
+  const without = record.stopped === undefined ? disturbance.without() : record;
+  const { stopped } = without;
   if (stopped !== undefined) return evaluation('inconclusive', stopped, 0, { reason: stopped });
   const now = latenciesOf(record, client, from, duration);
   const usual = latenciesOf(without, client, from, duration);
