@@ -12,7 +12,7 @@ import { operationsIn } from '../../analysis/metrics/of-record.js';
 import { ALL_MOMENTS, stationKey } from '../../analysis/metrics/station.js';
 import { measuredPeriod } from '../../analysis/record/grid.js';
 import { missRatiosOf, type Stock, stocksOf, stocksUntil } from '../../analysis/record/stocks.js';
-import type { RunRecord } from '../../analysis/run-record.js';
+import type { FailedCalls, RunRecord } from '../../analysis/run-record.js';
 import { UsageError } from '../../kernel/thrown.js';
 import type { Instant } from '../../kernel/time.js';
 import { isFact } from '../../scenario/defaults/facts.js';
@@ -62,6 +62,8 @@ export interface RunSummary
   readonly stocks: readonly Stock[];
   /** Set if a call of a client or a node has timed out. */
   readonly hasTimeouts?: true;
+  /** The calls whose own timeout has expired, if there are any. */
+  readonly timedOut?: readonly FailedCalls[];
   /** If the duration was chosen, when the system had recovered from its faults and changes of load; see `outage.ts`. */
   readonly recoveredAt?: Instant;
   /** When the bounds that the faults have violated hold again; see `restoredAt`. */
@@ -142,6 +144,7 @@ export function summarise(
     const data = dataset.collect?.({ scenario, record, metrics });
     if (data !== undefined) collected.set(dataset.name, data);
   }
+  const timedOut = record.failedCalls?.filter(({ cause, count }) => cause !== 'refused' && count > 0);
   return {
     ...facts,
     ...(record.isAtGuard && { isAtGuard: true }),
@@ -159,6 +162,7 @@ export function summarise(
     ...(record.schedules && { schedules: record.schedules }),
     ...(record.unpushed && { unpushed: record.unpushed }),
     ...(hasTimeouts(record, metrics) && { hasTimeouts: true }),
+    ...(timedOut?.length && { timedOut }),
     metrics,
     outages: record.outages,
     stocks: record.isAtGuard

@@ -67,8 +67,11 @@ export interface Bench {
   };
 }
 
-/** A change can multiply the work of a run, as a very short heartbeat does. Such a run is stopped, and counts as failed. */
-const EVENTS = { factor: 10, extra: 200_000 };
+/**
+ * A change can multiply the work of a run, as a very short heartbeat does. Such a run is stopped, and counts as failed.
+ * In a race, another variant has passed already, so the limit is lower.
+ */
+const EVENTS = { factor: 10, factorInRace: 3, extra: 200_000 };
 
 /** Whether a preStop has been raised to the end of the grace period, as happens if another change sets that period too. */
 const outlastsGracePeriod = (variant: LoadedScenario, base: LoadedScenario): boolean =>
@@ -92,12 +95,12 @@ export function createBench(
   const runner = withProgress(host, { label: `${source.file}: ${label}`, runs: undefined });
   const load = loaderOf({ source, settings }, shown);
   const counts = { runs: 0, wholeRuns: 0, skippedWork: 0 };
-  let eventsMax = Infinity;
-  /** The events per ns of the unchanged design. */
+  /** The events of a run of the unchanged design, and those per ns. */
+  let events = Infinity;
   let pace = 0;
-  const pointOf = (changes: readonly Override[], index: number, isLimited: boolean) => {
+  const pointOf = (changes: readonly Override[], index = 0, eventsFactor = Infinity) => {
     const { scenario, models, modelFiles } = load(changes)!;
-    const maxEvents = Math.min(scenario.maxEvents, isLimited ? eventsMax : Infinity);
+    const maxEvents = Math.min(scenario.maxEvents, Math.ceil(eventsFactor * (events || 1)) + EVENTS.extra);
     return { name: source.file, scenario: { ...scenario, maxEvents }, models, modelFiles, index };
   };
   // The pilot run of a verdict has the first of its seeds, so that it is a measured run too.
@@ -105,7 +108,7 @@ export function createBench(
     const stated = source.loadAgain([...settings, ...changes]);
     return { ...stated, scenario: { ...stated.scenario, seed }, name: source.file };
   };
-  const warmed = withCommonWarmUp(() => pointOf([], 0, false), runner);
+  const warmed = withCommonWarmUp(() => pointOf([]), runner);
   const observe: Bench['observe'] = async (variants, seeds, options = {}) => {
     const { wanted, excerpt, hasOwnTimes, isCounted } = options;
     const isWeighted = !hasOwnTimes && shown !== undefined && unforced(shown) !== undefined;
@@ -115,9 +118,12 @@ export function createBench(
       isWeighted
         ? collectorOf(point, seeds.length, () => SEEDS.min)
         : collectorOf(point, seeds.length, stopsIfHopeless ? untilStopped : wanted);
+    const factor = wanted ? Infinity : stopsIfHopeless ? EVENTS.factorInRace : EVENTS.factor;
     const points = hasOwnTimes
       ? variants.map((changes, index) => ({ ...statedWith(changes, seeds[0]!), index }))
-      : await warmed(variants.map((changes, i) => pointOf(changes, i, changes.length > 0 && !wanted)));
+      : await warmed(
+          variants.map((changes, i) => pointOf(changes, i, changes.length > 0 ? factor : Infinity)),
+        );
     const plan = {
       variants: points.map((each) =>
         stoppingAt(stopsIfHopeless, excerpt ? { ...each, scenario: excerpt(each.scenario) } : each),
@@ -139,8 +145,8 @@ export function createBench(
       if (observation === undefined) continue;
       observations[variant.index] = observation;
       if (isChanged || excerpt) continue;
-      eventsMax = Math.ceil(EVENTS.factor * observation.events) + EVENTS.extra;
-      pace = observation.events / variant.scenario.duration;
+      events = observation.events;
+      pace = events / variant.scenario.duration;
     }
     return observations;
   };
@@ -151,7 +157,7 @@ export function createBench(
       observe(variants, ...rest)
         .catch(ifMistake(variants.map(() => undefined)))
         .finally(runner.end),
-    prepare: (changes, seed) => begin({ point: pointOf(changes, 0, false), seed }, runner),
+    prepare: (changes, seed) => begin({ point: pointOf(changes), seed }, runner),
     decide(changes, seeds, wanted) {
       const stated = statedWith(changes, seeds[0]!);
       const collect = (point: Point) => collectorOf(point, seeds.length, wanted);

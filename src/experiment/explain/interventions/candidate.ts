@@ -33,6 +33,8 @@ export interface Candidate extends Pick<Change, 'against' | 'givesUp' | 'shedsLo
   readonly hasOptimum?: true;
   /** Set if it makes fewer or later retries, hedged requests or reconnections. */
   readonly curbsRepeats?: boolean;
+  /** Set if it lengthens the timeout of a call. */
+  readonly extendsTimeout?: boolean;
   /** The resources that it relieves, if there are several. Without a group, they may belong to any group. */
   readonly relieves?: { readonly group?: string; readonly resources: readonly string[] };
   /** A factor on its priority. For example, a short step of a service has a low weight. */

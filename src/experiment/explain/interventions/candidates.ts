@@ -321,7 +321,11 @@ function ofPolicies(scenario: Scenario, models: Models, stated: Stated): Candida
             ? { ...each, isStated: true, factor: { ...each.factor, ...retries } }
             : each,
         )
-        .map((each) => ({ ...each, curbsRepeats: controlsRepeats && breaksLoop(each) }));
+        .map((each) => ({
+          ...each,
+          curbsRepeats: controlsRepeats && breaksLoop(each),
+          extendsTimeout: key === 'timeout' && each.direction === 'more',
+        }));
     });
   };
   return [

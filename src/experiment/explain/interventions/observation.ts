@@ -5,6 +5,7 @@ import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
 import { queueLengthsOf, utilisationOf, utilisationsOf } from '../../../analysis/metrics/resource.js';
 import { wholeWindows, windowStep } from '../../../analysis/metrics/windows.js';
 import type { ExpectationResult } from '../../../analysis/results/result.js';
+import type { FailedCalls } from '../../../analysis/run-record.js';
 import { sumOf } from '../../../kernel/collect.js';
 import type { Instant } from '../../../kernel/time.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -30,6 +31,8 @@ export interface Observation extends Outcome {
   readonly operations: number;
   /** The share of all client operations that did not succeed. */
   readonly failed: number;
+  /** The callers and callees between which a timeout has expired. */
+  readonly timedOut: readonly Pick<FailedCalls, 'caller' | 'callee'>[];
   /** The share of the sessions without a connection, on average and at the end of the runs. */
   readonly disconnected: readonly [mean: number, last: number];
   /** The share that failed or missed a latency bound. It still changes when a percentile does not. */
@@ -91,6 +94,7 @@ export function observationOf(scenario: Scenario, evaluator: Evaluator): Observa
       ),
     operations,
     failed: shareWithout('succeeded'),
+    timedOut: runs.flatMap(({ timedOut = [] }) => timedOut),
     disconnected: disconnectedIn(scenario, runs),
     missed: shareWithout('good'),
     warmUp: scenario.warmUp,

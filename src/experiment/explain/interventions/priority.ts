@@ -90,7 +90,11 @@ export function priorityIn(clues: Clues, observation: Observation): (candidate: 
   return (candidate) => {
     const { factor, against, isStated, givesUp, weight } = candidate;
     const { group, resource, role } = factor;
-    if (isAllObserved && raisesIdleLimit(candidate, observation)) return 0;
+    if (
+      isAllObserved &&
+      (raisesIdleLimit(candidate, observation) || extendsIdleTimeout(candidate, observation))
+    )
+      return 0;
     const waited = waitedShare(candidate, clues, observation);
     const isReplaced = replaced.includes(factor.callee ?? group ?? '');
     if ((clues.faulted || isReplaced) && waited > 1 / ALIKE) return 1;
@@ -123,6 +127,10 @@ function raisesIdleLimit(candidate: Candidate, observation: Observation): boolea
   const limits = relievedBy(candidate, observation);
   return limits.length > 0 && limits.every(({ isReached, value }) => !isReached && value < UNLIKELY);
 }
+
+/** Whether the candidate lengthens a timeout, although none has expired at that caller. */
+const extendsIdleTimeout = ({ extendsTimeout, factor }: Candidate, { timedOut }: Observation): boolean =>
+  extendsTimeout === true && timedOut.every(({ caller }) => caller !== factor.group);
 
 /** Two durations are alike if they differ by less than this factor. */
 const ALIKE = 1.5;

@@ -353,7 +353,8 @@ async function nextPassing(
     return found !== undefined;
   };
   while (passed.length === 0 && (await advance({ priorityMin: 0 })));
-  const hasFree = () => passed.some((each) => isConvincing(each) && rankOf(each.moves) < RANK.hardware);
+  const hasFree = () =>
+    passed.some((each) => isConvincing(each) && each.moves.every(({ candidate }) => isFree(candidate)));
   const race = () => RACE[hasFree() ? 'withFree' : 'withoutFree'];
   for (const began = trials.spent(); passed.length > 0 && trials.spent() - began < race().share;) {
     const isRace = passed.some(isConvincing);

@@ -136,6 +136,16 @@ describe('a search makes no run whose result it can infer', () => {
   });
 
   test.each([
+    ['web', []],
+    ['api', ['timeout=4']],
+  ])('if a timeout has expired only at %s, it tries %j at api', async (caller, tried) => {
+    const factor = { subject: 'timeout', role: 'setting', group: 'api', callee: 'db' } as const;
+    const longer = { ...limitOf('timeout', [4]), factor, against: ['errors' as const], extendsTimeout: true };
+    const observation = { ...scoreOf([]).observation, timedOut: [{ caller, callee: 'db' }] };
+    expect(await searchOf([longer], () => scoreOf([], { observation })).exhaust()).toEqual(tried);
+  });
+
+  test.each([
     ['nothing', ['threads=4']],
     ['the run', ['threads=4', 'threads=16']],
   ])('if a higher limit changes %s, it tries %j', async (what, tried) => {
