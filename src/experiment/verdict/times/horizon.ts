@@ -65,6 +65,7 @@ import {
   type Pilot,
   reachOf,
   recovered,
+  recoveredSoon,
   runPilot,
   settled,
   slowestWorkWithin,
@@ -126,7 +127,7 @@ function* ordinaryTimes(
   const chosen =
     startOfChanges(stated) === undefined
       ? steadyPeriod(stated, yield* settling(stated, models), purpose)
-      : yield* periodOfChanges(yield* withStart(stated, models, purpose), models);
+      : yield* periodOfChanges(yield* withStart(stated, models, purpose), models, purpose);
   // Reading the pilot run costs nothing in its own thread, whereas another would have to replay it.
   if (chosen.duration <= (earlierRun(chosen, stated.seed)?.endedAt ?? 0))
     yield* trialOf(chosen, models, [stated.seed]);
@@ -350,7 +351,11 @@ function* withStart(stated: PlannedScenario, models: Models, purpose: Purpose): 
 }
 
 /** Covers whole cycles if there are any, and otherwise the recovery and one window after it. */
-function* periodOfChanges(stated: PlannedScenario, models: Models): Procedure<PlannedScenario> {
+function* periodOfChanges(
+  stated: PlannedScenario,
+  models: Models,
+  { isSearched }: Purpose,
+): Procedure<PlannedScenario> {
   const { warmUp, faults, expect } = stated;
   const last = Math.max(warmUp, lastChangeOf(stated));
   const until = (end: Instant) => fixed(stated, warmUp, end);
@@ -368,7 +373,7 @@ function* periodOfChanges(stated: PlannedScenario, models: Models): Procedure<Pl
   const mayBeBrief = stated.timing!.open.includes('at') && Math.max(window, ...waits) === 0;
   const after = (time: Duration) => until(roundUp(last + Math.ceil(time)));
   const guess = mayBeBrief ? yield* briefIfQuick(after, wait, models) : after(wait);
-  const pilot = yield* runPilot(guess, models, recovered, until);
+  const pilot = yield* runPilot(guess, models, isSearched ? recoveredSoon : recovered, until);
   if (!isComplete(pilot)) return pilot.scenario;
   const { duration } = pilot.scenario;
   const { recoveredAt = last } = pilot.evaluator.runs[0]!;

@@ -137,6 +137,14 @@ export const recovered: Goal = (pilot) => {
   return mayReact || lacksTime(pilot) ? Infinity : 0;
 };
 
+/** The same goal in doublings, while the end is in sight. All seeds run as far as the pilot run, so a long step costs many times over. */
+export const recoveredSoon: Goal = (pilot) => {
+  const since = lastChangeOf(pilot.scenario);
+  const doubled = roundUp(2 * pilot.scenario.duration - since);
+  const isInSight = doubled > pilot.scenario.duration && (hasDrainingQueue(pilot) || lacksTime(pilot));
+  return Math.min(recovered(pilot), isInSight ? doubled : Infinity);
+};
+
 const hasQueueDrift = (trial: Trial): boolean => driftsOf(trial).some(({ kind }) => kind === 'queue');
 
 const hasDrainingQueue = ({ evaluator }: Trial): boolean =>
