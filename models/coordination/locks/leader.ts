@@ -8,13 +8,20 @@ import { Usage } from './usage.js';
 
 const EXPIRED = 'the session has expired';
 
+/** The claim and the id repeat parts of the request, whose shapes vary too much for a quick scan. */
+interface Parked {
+  readonly request: Request;
+  readonly claim: Acquire;
+  readonly id: number;
+}
+
 export class Leader implements Leading {
   /** The end of each lease on the monotonic clock. A session is removed here when its expiry is proposed. */
   private readonly leases = new Map<number, Duration>();
   /** The requests that wait for a commit, by log index. */
   private readonly pending = new Map<number, Request>();
   /** The requests that wait for each lock. */
-  private readonly parked = new Map<string, Request[]>();
+  private readonly parked = new Map<string, Parked[]>();
   private readonly usage: Usage;
 
   constructor(
@@ -69,7 +76,7 @@ export class Leader implements Leading {
   }
 
   waitEnds(lock: string, id: number): void {
-    for (const request of this.unpark(lock, (_, each) => each.id === id)) this.respond(request, false);
+    for (const request of this.unpark(lock, (_, each) => each === id)) this.respond(request, false);
   }
 
   /** Expires sessions. It runs at multiples of `expiryCheck`, so an election does not shift the schedule. */
@@ -86,7 +93,8 @@ export class Leader implements Leading {
   }
 
   resign(): void {
-    for (const request of [...this.pending.values(), ...[...this.parked.values()].flat()])
+    const parked = [...this.parked.values()].flat().map(({ request }) => request);
+    for (const request of [...this.pending.values(), ...parked])
       this.ctx.unknown(request, 'the leader has changed');
     this.usage.end();
     this.ctx.cancelTimer('checkExpiry');
@@ -128,20 +136,24 @@ export class Leader implements Leading {
   }
 
   private entryOf({ key, value }: Request): Entry | undefined {
-    return this.table.queues.get(lockKeyOf(key))?.find((entry) => isSame(entry, value as Acquire));
+    const { id, session } = value as Acquire;
+    return this.table.queues
+      .get(lockKeyOf(key))
+      ?.find((entry) => entry.id === id && entry.session === session);
   }
 
   private respondOrPark(received: Request, lock: string, entry: Entry | undefined): void {
     const { ctx } = this;
     const asked = received.value as Acquire;
-    const claim = { ...asked, token: entry?.token ?? asked.token };
+    const { session, id, slot, wait, isElection } = asked;
+    const claim = { session, id, slot, wait, token: entry?.token ?? asked.token, isElection };
     const request = { ...received, value: claim };
     if (entry === undefined && (claim.token === 0 || ctx.params.defect !== 'grants-expired-waiters'))
       ctx.no(request, EXPIRED);
     else if (this.isFirst(lock, claim)) this.respond(request, true);
     else {
       if (!this.parked.has(lock)) this.parked.set(lock, []);
-      this.parked.get(lock)!.push(request);
+      this.parked.get(lock)!.push({ request, claim, id: request.id });
       ctx.waiting(request.id, 'a lock');
       ctx.after(claim.wait, { kind: 'waitEnds', lock, id: request.id });
     }
@@ -156,15 +168,15 @@ export class Leader implements Leading {
   }
 
   /** Removes and returns the waiting requests that match. */
-  private unpark(lock: string, matches: (claim: Acquire, request: Request) => boolean): readonly Request[] {
+  private unpark(lock: string, matches: (claim: Acquire, id: number) => boolean): readonly Request[] {
     const all = this.parked.get(lock) ?? [];
-    const found = all.filter((request) => matches(request.value as Acquire, request));
-    for (const request of found) {
-      all.splice(all.indexOf(request), 1);
-      this.ctx.waiting(request.id);
+    const found = all.filter(({ claim, id }) => matches(claim, id));
+    for (const each of found) {
+      all.splice(all.indexOf(each), 1);
+      this.ctx.waiting(each.id);
     }
     if (all.length === 0) this.parked.delete(lock);
-    return found;
+    return found.map(({ request }) => request);
   }
 
   private respond(request: Request, isGranted: boolean): void {

@@ -86,7 +86,9 @@ function join(table: Table, lock: string, claim: Omit<Entry, 'token'>, listener:
   if (released === undefined || claim.id <= (released[claim.slot] ?? 0)) return;
   const queue = table.queues.get(lock) ?? [];
   if (queue.some((entry) => isSame(entry, claim))) return;
-  const entry = { ...claim, token: ++table.lastToken };
+  // A literal gives all entries one shape, which a spread does not. Long queues are scanned for each request.
+  const { session, id, slot, isElection, keyClass } = claim;
+  const entry = { session, id, slot, isElection, keyClass, token: ++table.lastToken };
   table.queues.set(lock, queue);
   queue.push(entry);
   listener?.joined(lock, entry, queue.length === 1);

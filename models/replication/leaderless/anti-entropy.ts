@@ -6,7 +6,7 @@
  */
 import type { NodeId } from '../../../src/model/index.js';
 import { childrenOf, isLeaf, leafOf, merkleTree, ROOT } from './merkle.js';
-import { preference } from './ring.js';
+import { preference, replicasOf } from './ring.js';
 import { keep, withoutExpired } from './store.js';
 import type { Arrived, Ctx, Share, State } from './types.js';
 
@@ -25,12 +25,16 @@ export function onExchange(state: State, ctx: Ctx): void {
 /** The keys that both nodes store. */
 function shared(state: State, peer: NodeId, ctx: Ctx): Share {
   const { replicas } = ctx.params;
-  return [...state.entries]
-    .map(([slot, versions]) => [slot, withoutExpired(versions, ctx)] as const)
-    .filter(
-      ([slot, versions]) =>
-        versions.length > 0 && preference(slot, ctx.members, replicas, state.zones).owners.includes(peer),
-    );
+  const { members } = ctx;
+  const holdsAll = replicasOf(members.length, replicas) === members.length;
+  const share: Share[number][] = [];
+  for (const [slot, stored] of state.entries) {
+    const versions = withoutExpired(stored, ctx);
+    if (versions.length === 0) continue;
+    if (holdsAll || preference(slot, members, replicas, state.zones).owners.includes(peer))
+      share.push([slot, versions]);
+  }
+  return share;
 }
 
 export function onTree(state: State, { from, hashes }: Arrived<'tree'>, ctx: Ctx): void {

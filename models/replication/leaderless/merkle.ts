@@ -6,7 +6,7 @@
  */
 import { mix32 } from '../../kit/partitioners/index.js';
 import { hashOf } from './ring.js';
-import type { Share } from './types.js';
+import type { Share, Versions } from './types.js';
 import { idOf } from './versions.js';
 
 /** The number of leaves. Simulations have only thousands of keys, so each leaf holds few keys. */
@@ -22,13 +22,27 @@ export const childrenOf = (index: number): readonly number[] => [2 * index, 2 * 
  */
 export const leafOf = (slot: string): number => LEAVES + (mix32(hashOf(slot) ^ 0x5bd1e995) % LEAVES);
 
+/** Versions are immutable, and most keys keep theirs from one exchange to the next. */
+const hashed = new WeakMap<
+  Versions,
+  { readonly slot: string; readonly leaf: number; readonly hash: number }
+>();
+
+function hashedOf(slot: string, versions: Versions) {
+  const known = hashed.get(versions);
+  if (known?.slot === slot) return known;
+  const own = { slot, leaf: leafOf(slot), hash: hashOf(`${slot} ${versions.map(idOf).join(' ')}`) };
+  hashed.set(versions, own);
+  return own;
+}
+
 /** The hashes of all tree nodes, by number. */
 export function merkleTree(share: Share): Uint32Array {
   const tree = new Uint32Array(2 * LEAVES);
   for (const [slot, versions] of share) {
     // Add the hashes up, so that the order of the keys does not matter.
-    const leaf = leafOf(slot);
-    tree[leaf] = tree[leaf]! + hashOf(`${slot} ${versions.map(idOf).join(' ')}`);
+    const { leaf, hash } = hashedOf(slot, versions);
+    tree[leaf] = tree[leaf]! + hash;
   }
   for (let i = LEAVES - 1; i >= ROOT; i--) tree[i] = mix32(Math.imul(tree[2 * i]!, 31) + tree[2 * i + 1]!);
   return tree;
