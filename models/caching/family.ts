@@ -8,6 +8,7 @@ import { httpProxy } from './http-proxy.js';
 import { cacheByVariant } from './plugin/cache-by-variant.js';
 import { emptyStart } from './plugin/empty-start.js';
 import { hitRatio } from './plugin/hit-ratio.js';
+import { shorterLifetimes } from './plugin/lifetimes.js';
 import { products } from './plugin/products.js';
 import { respond } from './plugin/respond.js';
 import { staleReads } from './plugin/stale-reads.js';
@@ -23,6 +24,7 @@ export const caching = defineFamily({
   lowerings: [cacheLowering],
   preparations: [warmStart, emptyStart],
   faults: [respond],
+  proposals: [shorterLifetimes],
   explanations: [staleReads],
   ineffective: [unreadCaches],
   sweepCharts: [stampedes, hitRatio, cacheByVariant],

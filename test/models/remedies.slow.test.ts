@@ -79,7 +79,17 @@ const DEFECTIVE = {
   'nodes.prom': '{ model: releases/monitoring, params: { targets: api } }',
 };
 
+const TWO_TIERS = `
+nodes:
+  edge: { model: caching/http-proxy, params: { like: nginx, upstream: shield } }
+  shield: { model: caching/http-proxy, params: { like: nginx, upstream: origin } }
+  origin: { model: caching/http-origin, params: { headers: [ public, max-age=20 ], service: 20ms } }
+clients:
+  users: { target: edge, arrivals: poisson(5/s), keys: uniform(3) }
+expect: [ max(edge.age) < 15s ]`;
+
 test.each([
+  ['origin.params.headers', TWO_TIERS],
   ['kafka.params.topics.orders', LOG],
   ['jobs.params.visibilityTimeout', QUEUE],
   ['db.params.promotable', REGIONS],
