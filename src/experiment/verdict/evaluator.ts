@@ -39,9 +39,9 @@ import { type Exceedance, exceedanceOf, findMaximum, findMeasured, findPooled } 
 import { expectationResultOf } from './bounds/result.js';
 import { overWholePeriods } from './bounds/schedules.js';
 import { ceilingOf, seedsWithin, shareOfFloor, workOf } from './budget.js';
-import { type Rejection, rejectionBy } from './cell/strain.js';
 import { FLOOR, RUN_OVERHEAD, SEEDS } from './constants.js';
 import { choicesIn, doubtAbout, growsWith, unlessDueToStart } from './hazards/index.js';
+import { type Rejection, rejectionBy } from './hazards/strained-cell.js';
 import { isOpenByEpisode } from './open-by-episode.js';
 import { goodputOf, totalOf } from './statistics/goodput.js';
 import { createShares, isSteady } from './statistics/shares.js';

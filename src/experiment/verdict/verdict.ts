@@ -15,9 +15,9 @@ import { timeSettings, withTimes } from '../run/other-times.js';
 import { withPlan } from '../run/run-plan.js';
 import type { RunSummary } from '../run/summary.js';
 import { addedWorkOf, ceilingOf } from './budget.js';
-import { rejectionBy } from './cell/strain.js';
 import { FLOOR } from './constants.js';
 import { operationsOf } from './evaluator.js';
+import { rejectionBy } from './hazards/strained-cell.js';
 import type { InputChange } from './inputs/bench.js';
 import { checkInputs, type InputFindings } from './inputs/check.js';
 import { widenedRows } from './inputs/widen.js';
@@ -85,7 +85,7 @@ const PROBES = [
 export function* decide(question: Question, first: Trial): Procedure<Decision> {
   let rejected = first.evaluator.rejection;
   const decision = yield* watched(decideWithInputs(question, first), (run, scenario) => {
-    rejected ??= scenario.plan?.isComparison ? undefined : rejectionBy(run, scenario);
+    rejected ??= rejectionBy(run, scenario);
   });
   if (decision.verdict !== 'pass' || rejected === undefined) {
     const strained = decision.shown.evaluator.rejection?.group;

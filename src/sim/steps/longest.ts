@@ -3,9 +3,7 @@
  * reach, because a retry or an expired lease may then break a property.
  */
 
-import { PROJECTION_HORIZON } from '../../analysis/record/stocks.js';
-import type { Clock } from '../../analysis/record/track.js';
-import type { Duration } from '../../kernel/time.js';
+import type { Duration, Instant } from '../../kernel/time.js';
 import type { Law } from '../../language/distributions/law.js';
 import type { DeclareEpisode, Episode } from '../../model/episode.js';
 import type { Draw } from '../../model/params.js';
@@ -15,11 +13,13 @@ import type { StepDraw } from './step.js';
 /** A time that is expected this often in a period comes at least once with a probability of 95 %. */
 const TIMES = 3;
 
-export interface Tail {
+interface Tail {
   /** The name of the step, such as `request/wait/1`. */
   readonly step: string;
   readonly law: Law;
   readonly timers: readonly Duration[];
+  /** The time for which a verdict holds. */
+  readonly life: Duration;
 }
 
 /** All nodes of a group share it. */
@@ -31,7 +31,7 @@ export class LongestTime {
 
   constructor(
     private readonly tail: Tail,
-    private readonly clock: Clock,
+    private readonly clock: { readonly now: Instant },
     declare: DeclareEpisode,
   ) {
     const [operation, kind, nth, part] = tail.step.split('/') as [string, string, string, string?];
@@ -39,7 +39,7 @@ export class LongestTime {
     this.episode = declare({
       name: name.filter(Boolean).join(' '),
       repeats: 0,
-      rate: () => (this.outlastsTimer() ? TIMES / PROJECTION_HORIZON : 0),
+      rate: () => (this.outlastsTimer() ? TIMES / this.tail.life : 0),
       force: () => {
         this.isForced = this.draws > 0;
         return this.isForced;
@@ -56,7 +56,7 @@ export class LongestTime {
       this.hasWrites ||= isWrite;
       if (!this.isForced || (this.hasWrites && !isWrite)) return drawn;
       this.isForced = false;
-      const longest = this.longestWithin(PROJECTION_HORIZON);
+      const longest = this.longestWithin(this.tail.life);
       this.episode.occurred(longest);
       return longest;
     };
@@ -69,7 +69,7 @@ export class LongestTime {
 
   private outlastsTimer(): boolean {
     const reached = this.longestWithin(this.clock.now);
-    const longest = this.longestWithin(PROJECTION_HORIZON);
+    const longest = this.longestWithin(this.tail.life);
     return this.tail.timers.some((timer) => reached < timer && timer < longest);
   }
 }

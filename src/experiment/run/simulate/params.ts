@@ -5,6 +5,7 @@
  * The parser has checked the settings, so any mismatch here is a bug in Foretell.
  */
 
+import { PROJECTION_HORIZON } from '../../../analysis/record/stocks.js';
 import { copyOf } from '../../../kernel/collect.js';
 import { invariant } from '../../../kernel/invariant.js';
 import type { Stream } from '../../../kernel/random.js';
@@ -131,7 +132,11 @@ function bindOperations(
         const bound = draw.bind(() => world.stream(`${node}/${purpose}`));
         if (timers.length === 0 || draw.constant) return bound;
         const create = (declare: DeclareEpisode) =>
-          new LongestTime({ step: purpose, law: lawOf(distribution), timers }, world.kernel, declare);
+          new LongestTime(
+            { step: purpose, law: lawOf(distribution), timers, life: PROJECTION_HORIZON },
+            world.kernel,
+            declare,
+          );
         return world.episodes.sharedBy(own, `longest ${purpose}`, create).watching(bound);
       },
       uniform(purpose) {

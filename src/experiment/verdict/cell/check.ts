@@ -21,12 +21,12 @@ import { seedsOf } from '../../run/simulate.js';
 import { withSteadyLoad } from '../../run/steady-load.js';
 import { CELL, GROWTH, LEAD } from '../constants.js';
 import { operationsOf } from '../evaluator.js';
+import { type Objection, strainIn } from '../hazards/strained-cell.js';
 import { leastWarmUp, memoryOf } from '../times/brief.js';
 import { isComplete, isMissed, type Procedure, type Trial, trialOf } from '../trials.js';
 import { type Difference, differencesIn, shiftsIn } from './differences.js';
 import { excessesOf, extraWorkIn } from './excess.js';
 import { peakRateOf } from './first-cell.js';
-import { type Objection, strainIn } from './strain.js';
 
 export interface Check {
   readonly error: CellError;

@@ -18,17 +18,20 @@ import { slowestTimerOf } from '../../run/slowest-timer.js';
 import { CELL, LENGTH, LIGHT_RATE } from '../constants.js';
 import { isComplete, type Procedure, trialOf } from '../trials.js';
 
-export interface Adaptation {
+interface Adaptation {
   /** Twice the time in which the failures and the queues settle, because other seeds may take longer. It is 0 if they never do. */
   readonly time: Duration;
   /** Whether operations still fail after every timer has acted, even at a light load. */
   readonly keepsFailing: boolean;
 }
 
-export const NO_ADAPTATION: Adaptation = { time: 0, keepsFailing: false };
-
 export function* adaptationOf(stated: PlannedScenario, models: Models): Procedure<Adaptation> {
-  if (totalRateOf(stated) <= LIGHT_RATE) return NO_ADAPTATION;
+  if (
+    !stated.timing!.open.includes('warmUp') ||
+    stated.faults.length === 0 ||
+    totalRateOf(stated) <= LIGHT_RATE
+  )
+    return { time: 0, keepsFailing: false };
   const longest = roundUp(Math.max(LENGTH.withoutRate, 2 * slowestTimerOf({ scenario: stated, models })));
   // Otherwise this run would cost as much as a measured run of a cell.
   const most = scaleOf(stated) ? (CELL.checkOperations * SECOND) / longest : Infinity;
@@ -57,7 +60,7 @@ function* adaptationWithin(duration: Instant, light: PlannedScenario, models: Mo
   const trial = yield* trialOf(withTimes(light, { warmUp: 0, duration, open: [] }), models, [light.seed]);
   const { stocks } = trial.evaluator.steadiness;
   const time = 2 * stocks.transient(({ kind }) => kind !== 'use');
-  if (!isComplete(trial) || time > duration) return NO_ADAPTATION;
+  if (!isComplete(trial) || time > duration) return { time: 0, keepsFailing: false };
   const keepsFailing = stocks.all().some(({ kind, levels }) => kind === 'failures' && levels.every(Boolean));
   return { time, keepsFailing };
 }

@@ -42,10 +42,10 @@ import {
 import { shareOfFloor } from '../budget.js';
 import { chooseCell } from '../cell/choose.js';
 import { isLargeSystem } from '../cell/first-cell.js';
-import type { Rejection } from '../cell/strain.js';
 import { BEGINNING, CLEAR_FACTOR, FLOOR, GROWTH, LEAD, LENGTH, SEEDS } from '../constants.js';
 import { operationsOf } from '../evaluator.js';
 import { inexactStartsIn } from '../hazards/index.js';
+import type { Rejection } from '../hazards/strained-cell.js';
 import {
   costOf,
   driftsOf,
@@ -58,7 +58,7 @@ import {
   type Trial,
   trialOf,
 } from '../trials.js';
-import { adaptationOf, NO_ADAPTATION } from './adaptation.js';
+import { adaptationOf } from './adaptation.js';
 import { briefPeriod } from './brief.js';
 import {
   hasSettled,
@@ -204,8 +204,7 @@ export function insteadOfBrief(
 }
 
 function* settling(stated: PlannedScenario, models: Models): Procedure<Pilot> {
-  const { time: adapted, keepsFailing } =
-    hasOpenWarmUp(stated) && stated.faults.length > 0 ? yield* adaptationOf(stated, models) : NO_ADAPTATION;
+  const { time: adapted, keepsFailing } = yield* adaptationOf(stated, models);
   // The full load may take a little longer to adapt, which the first run should have room for.
   const length = Math.max(usualLength(stated), roundUp(Math.ceil(adapted / 2)), ...windowsOf(stated));
   const leadOf = (time: number) =>

@@ -18,7 +18,6 @@ import { scaleOf } from '../../run/cell.js';
 import type { CellPlan, Excesses, PlannedScenario } from '../../run/run-plan.js';
 import type { RunSummary } from '../../run/summary.js';
 import { CELL, GROWTH } from '../constants.js';
-import type { Trial } from '../trials.js';
 
 /** Why a cell cannot stand for the whole system. */
 export interface Objection {
@@ -33,12 +32,22 @@ export interface Rejection extends Objection {
   readonly cell: CellPlan;
 }
 
-export const strainIn = ({ scenario, evaluator }: Trial, excesses?: Excesses): Objection | undefined =>
+interface Runs {
+  readonly scenario: PlannedScenario;
+  readonly evaluator: { readonly merged: Metrics; readonly runs: readonly Pick<RunSummary, 'pods'>[] };
+}
+
+export const strainIn = ({ scenario, evaluator }: Runs, excesses?: Excesses): Objection | undefined =>
   strainOf(scenario, { metrics: evaluator.merged, pods: evaluator.runs[0]?.pods }, 0, excesses);
 
-/** A verdict has many runs, so a peak in one of them counts only if chance does not explain it. */
+/**
+ * A verdict has many runs, so a peak in one of them counts only if chance does not explain it. Runs count only if the design
+ * can meet their conditions, unlike the stall with which a collapse is provoked.
+ */
 export function rejectionBy(run: RunSummary, scenario: PlannedScenario): Rejection | undefined {
-  const objection = scaleOf(scenario) && strainOf(scenario, run, CELL.errors);
+  const { isComparison, forced } = scenario.plan ?? {};
+  const isArtificial = isComparison || (forced !== undefined && forced.action.kind !== 'force');
+  const objection = isArtificial ? undefined : scaleOf(scenario) && strainOf(scenario, run, CELL.errors);
   return objection && { ...objection, cell: scenario.plan!.cell! };
 }
 
