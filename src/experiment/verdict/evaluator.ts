@@ -41,7 +41,6 @@ import { overWholePeriods } from './bounds/schedules.js';
 import { ceilingOf, seedsWithin, shareOfFloor, workOf } from './budget.js';
 import { FLOOR, RUN_OVERHEAD, SEEDS } from './constants.js';
 import { choicesIn, doubtAbout, growsWith, unlessDueToStart } from './hazards/index.js';
-import { type Rejection, rejectionBy } from './hazards/strained-cell.js';
 import { isOpenByEpisode } from './open-by-episode.js';
 import { goodputOf, totalOf } from './statistics/goodput.js';
 import { createShares, isSteady } from './statistics/shares.js';
@@ -50,6 +49,7 @@ import { createTails } from './statistics/tails.js';
 import type { SteadinessTracker } from './steadiness/types.js';
 import { trackSteadiness } from './steadiness.js';
 import { earlyStandardOf, needsSeeds, seedsFor, seedsWanted, standardOf } from './stopping.js';
+import { type Rejection, rejectionBy } from './strained-cell.js';
 
 export interface EvaluatorOptions {
   /** The loads of stations that theory predicts; see `steadiness.ts`. */

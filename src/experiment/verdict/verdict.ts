@@ -17,7 +17,6 @@ import type { RunSummary } from '../run/summary.js';
 import { addedWorkOf, ceilingOf } from './budget.js';
 import { FLOOR } from './constants.js';
 import { operationsOf } from './evaluator.js';
-import { rejectionBy } from './hazards/strained-cell.js';
 import type { InputChange } from './inputs/bench.js';
 import { checkInputs, type InputFindings } from './inputs/check.js';
 import { widenedRows } from './inputs/widen.js';
@@ -33,6 +32,7 @@ import { luckyPlacements } from './probes/placements.js';
 import { realDay } from './probes/real-day.js';
 import { guardReasons, isAwaited, isFailure, type Outcome, verdictOfReason } from './reasons.js';
 import { repeated, sample } from './sample.js';
+import { rejectionBy } from './strained-cell.js';
 import { outlasts } from './times/brief.js';
 import { chooseTimes, hasOpenTimes, insteadOfBrief } from './times/horizon.js';
 import {

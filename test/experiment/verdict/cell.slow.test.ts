@@ -8,7 +8,7 @@ import { runOne, runProcedureHere } from '../../../src/experiment/run-one.js';
 import { estimatedStart } from '../../../src/experiment/search/size/guide.js';
 import { checkCell } from '../../../src/experiment/verdict/cell/check.js';
 import { firstCellOf } from '../../../src/experiment/verdict/cell/first-cell.js';
-import { strainIn } from '../../../src/experiment/verdict/hazards/strained-cell.js';
+import { strainIn } from '../../../src/experiment/verdict/strained-cell.js';
 import { chooseTimes } from '../../../src/experiment/verdict/times/horizon.js';
 import { trialOf, watched } from '../../../src/experiment/verdict/trials.js';
 import { decide } from '../../../src/experiment/verdict/verdict.js';

@@ -8,7 +8,7 @@ import { scaleOf } from '../../run/cell.js';
 import { withPlan } from '../../run/run-plan.js';
 import { type Check, checkCell, missesAtFullSize } from '../../verdict/cell/check.js';
 import { CELL } from '../../verdict/constants.js';
-import { type Objection, strainIn } from '../../verdict/hazards/strained-cell.js';
+import { type Objection, strainIn } from '../../verdict/strained-cell.js';
 import type { Procedure } from '../../verdict/trials.js';
 import { runProcedure } from '../../verdict/variants.js';
 import type { SizingOptions } from './find.js';

@@ -21,7 +21,7 @@ import { seedsOf } from '../../run/simulate.js';
 import { withSteadyLoad } from '../../run/steady-load.js';
 import { CELL, GROWTH, LEAD } from '../constants.js';
 import { operationsOf } from '../evaluator.js';
-import { type Objection, strainIn } from '../hazards/strained-cell.js';
+import { type Objection, strainIn } from '../strained-cell.js';
 import { leastWarmUp, memoryOf } from '../times/brief.js';
 import { isComplete, isMissed, type Procedure, type Trial, trialOf } from '../trials.js';
 import { type Difference, differencesIn, shiftsIn } from './differences.js';

@@ -9,7 +9,7 @@ import { type CellPlan, type PlannedScenario, withPlan } from '../../run/run-pla
 import { engineOf } from '../../run/simulate/engine.js';
 import { ceilingOf, seedsWithin } from '../budget.js';
 import { CELL, CLEAR_FACTOR, FLOOR } from '../constants.js';
-import { type Objection, type Rejection, strainIn } from '../hazards/strained-cell.js';
+import { type Objection, type Rejection, strainIn } from '../strained-cell.js';
 import { missesOf, notice, type Procedure, type Purpose, trialOf } from '../trials.js';
 import { checkCell } from './check.js';
 import { firstCellOf, leastDurationOf, peakRateOf } from './first-cell.js';

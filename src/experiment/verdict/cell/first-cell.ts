@@ -15,7 +15,7 @@ import { loadOf, rateOf } from '../../run/load.js';
 import type { CellPlan } from '../../run/run-plan.js';
 import { changesOf, regularWork } from '../../run/stated-changes.js';
 import { CELL, FLOOR, LENGTH } from '../constants.js';
-import type { Objection } from '../hazards/strained-cell.js';
+import type { Objection } from '../strained-cell.js';
 
 /** The operations per second at the peak. */
 export function peakRateOf(scenario: Scenario): number {

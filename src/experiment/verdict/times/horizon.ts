@@ -45,7 +45,7 @@ import { isLargeSystem } from '../cell/first-cell.js';
 import { BEGINNING, CLEAR_FACTOR, FLOOR, GROWTH, LEAD, LENGTH, SEEDS } from '../constants.js';
 import { operationsOf } from '../evaluator.js';
 import { inexactStartsIn } from '../hazards/index.js';
-import type { Rejection } from '../hazards/strained-cell.js';
+import type { Rejection } from '../strained-cell.js';
 import {
   costOf,
   driftsOf,

@@ -3,21 +3,21 @@
  * hide its queue, also if that lasts only for a moment of a long run.
  */
 
-import type { Metrics } from '../../../analysis/metrics/metrics.js';
+import type { Metrics } from '../../analysis/metrics/metrics.js';
 import {
   queueLengthsOf,
   type ResourceMetrics,
   resourcesIn,
   utilisationsOf,
-} from '../../../analysis/metrics/resource.js';
-import { stationKey } from '../../../analysis/metrics/station.js';
-import { thinningOf } from '../../../analysis/record/scale.js';
-import { mean } from '../../../analysis/stats/interval.js';
-import { greatest, numbersFrom } from '../../../kernel/collect.js';
-import { scaleOf } from '../../run/cell.js';
-import type { CellPlan, Excesses, PlannedScenario } from '../../run/run-plan.js';
-import type { RunSummary } from '../../run/summary.js';
-import { CELL, GROWTH } from '../constants.js';
+} from '../../analysis/metrics/resource.js';
+import { stationKey } from '../../analysis/metrics/station.js';
+import { thinningOf } from '../../analysis/record/scale.js';
+import { mean } from '../../analysis/stats/interval.js';
+import { greatest, numbersFrom } from '../../kernel/collect.js';
+import { scaleOf } from '../run/cell.js';
+import type { CellPlan, Excesses, PlannedScenario } from '../run/run-plan.js';
+import type { RunSummary } from '../run/summary.js';
+import { CELL, GROWTH } from './constants.js';
 
 /** Why a cell cannot stand for the whole system. */
 export interface Objection {
