@@ -65,8 +65,9 @@ function strainOf(
   if (pod) return { group: pod.group, why: `the memory of ${pod.group} needs its true load` };
   const strained = resourcesIn(metrics).flatMap((resource) => {
     const { group, name } = resource;
-    const excess = Math.max(1, excesses[stationKey(group, name)] ?? 1);
-    const peak = isThinned(group, excess) ? excess * peakOf(resource, metrics, errors) : 0;
+    const excess = excesses[stationKey(group, name)] ?? 1;
+    const whole = { ...resource, thinning: excess * (resource.thinning ?? 1) };
+    const peak = isThinned(group, excess) ? peakOf(whole, metrics, errors) : 0;
     return peak > CELL.utilisationMax || (isThinned(group) && hasBacklog(resource, metrics))
       ? { group, name, peak }
       : [];

@@ -81,10 +81,23 @@ const PROBES = [
   luckyPlacements,
 ];
 
-/** Decides a scenario from the first runs of its measured period. A pass needs a cell that none of its runs has strained. */
+/** Decides a scenario from the first runs of its measured period. */
 export function* decide(question: Question, first: Trial): Procedure<Decision> {
+  const runs: Pick<RunSummary, 'facts'>[] = [];
+  const decision = yield* watched(decideUnstrained(question, first), ({ facts }) => runs.push({ facts }));
+  if (first.scenario.timing === undefined || question.isReplay || question.inputs === 'given')
+    return decision;
+  const evidence = { others: runs, isElsewhere: isElsewhere(decision) };
+  const checked = yield* checkInputs(question, decision, evidence, (change) =>
+    decideChanged(question, first, change),
+  );
+  return checked.expectations === decision.expectations ? checked : { ...checked, hasOtherResults: true };
+}
+
+/** A pass needs a cell that none of its runs has strained. */
+function* decideUnstrained(question: Question, first: Trial): Procedure<Decision> {
   let rejected = first.evaluator.rejection;
-  const decision = yield* watched(decideWithInputs(question, first), (run, scenario) => {
+  const decision = yield* watched(decideAsSimulated(question, first), (run, scenario) => {
     rejected ??= rejectionBy(run, scenario);
   });
   if (decision.verdict !== 'pass' || rejected === undefined) {
@@ -98,19 +111,10 @@ export function* decide(question: Question, first: Trial): Procedure<Decision> {
     isScreening: question.stopping?.isScreening === true,
     workLeft: ceilingOf(larger),
   };
-  return { ...(yield* decide(question, yield* repeated(first, larger, inquiry))), hasOtherResults: true };
-}
-
-function* decideWithInputs(question: Question, first: Trial): Procedure<Decision> {
-  const runs: Pick<RunSummary, 'facts'>[] = [];
-  const decision = yield* watched(decideAsSimulated(question, first), ({ facts }) => runs.push({ facts }));
-  if (first.scenario.timing === undefined || question.isReplay || question.inputs === 'given')
-    return decision;
-  const evidence = { others: runs, isElsewhere: isElsewhere(decision) };
-  const checked = yield* checkInputs(question, decision, evidence, (change) =>
-    decideChanged(question, first, change),
-  );
-  return checked.expectations === decision.expectations ? checked : { ...checked, hasOtherResults: true };
+  return {
+    ...(yield* decideUnstrained(question, yield* repeated(first, larger, inquiry))),
+    hasOtherResults: true,
+  };
 }
 
 /** The verdict of a variant, from the same first seed. It has times of its own if the file leaves them out. */
@@ -130,7 +134,7 @@ function* decideChanged(question: Question, first: Trial, change: InputChange): 
     isScreening: true,
     workLeft: ceilingOf(scenario),
   });
-  return yield* decideAsSimulated(own, measured);
+  return yield* decideUnstrained(own, measured);
 }
 
 function* decideAsSimulated(question: Question, first: Trial): Procedure<Decision> {

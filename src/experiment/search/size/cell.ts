@@ -5,7 +5,7 @@ import { greatest } from '../../../kernel/collect.js';
 import type { Override } from '../../../scenario/settings.js';
 import { cellResultOf } from '../../explain/aggregate.js';
 import { scaleOf } from '../../run/cell.js';
-import { withPlan } from '../../run/run-plan.js';
+import { type CellPlan, withPlan } from '../../run/run-plan.js';
 import { type Check, checkCell, missesAtFullSize } from '../../verdict/cell/check.js';
 import { CELL } from '../../verdict/constants.js';
 import { type Objection, strainIn } from '../../verdict/strained-cell.js';
@@ -16,8 +16,10 @@ import type { SizingOutcome, TestedValue } from './outcome.js';
 
 type Found = Pick<SizingOutcome, 'chosen' | 'tried' | 'goal' | 'answer'>;
 
-/** Either the answer with the error of its cell, or the setting with which the search must begin again. */
-type Confirmation = Pick<SizingResult, 'answer'> | { readonly again: Override; readonly why: string };
+/** Either the answer with its checked cell, or the setting with which the search must begin again. */
+type Confirmation =
+  | (Pick<SizingResult, 'answer'> & { readonly cell?: CellPlan })
+  | { readonly again: Override; readonly why: string };
 
 /** Checks the answer or, without one, the most favourable value. Returns `undefined` if the command is interrupted. */
 export async function confirmedAtFullSize(
@@ -39,7 +41,10 @@ export async function confirmedAtFullSize(
     return { again: { path: 'scaleDown', value }, why: check.why };
   }
   const cell = cellResultOf(scale.factor, check.error);
-  return { answer: answer?.period ? { ...answer, period: { ...answer.period, cell } } : answer };
+  return {
+    answer: answer?.period ? { ...answer, period: { ...answer.period, cell } } : answer,
+    cell: { ...tested!.evaluation.trial.scenario.plan!.cell!, error: { ...check.error, shifts: [] } },
+  };
 }
 
 /** Near saturation, a cell has longer queues than the whole system. That does no harm if a slightly cheaper value fails in both. */

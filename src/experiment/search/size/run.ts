@@ -16,6 +16,7 @@ import { ifMistake, type ScenarioFile } from '../../../scenario/source.js';
 import { trafficOf } from '../../explain/traffic.js';
 import type { RunOptions } from '../../run/job.js';
 import { withTimes, withVariedFaultsPinned } from '../../run/other-times.js';
+import { withPlan } from '../../run/run-plan.js';
 import type { Runner } from '../../run/runs.js';
 import { isSameData } from '../../run/same-data.js';
 import { flagsText } from '../../run/seeds.js';
@@ -94,10 +95,15 @@ export async function runSizing(sizing: Sizing, runner: Runner): Promise<Sized |
     runner.report(`${sizing.source.file}: searching again with more of the system, because ${confirmed.why}`);
     return runSizing({ ...sizing, fixed: [...sizing.fixed, confirmed.again] }, runner);
   }
-  const found = { ...sized, result: { ...sized.result, ...confirmed } };
+  const { answer, cell } = confirmed;
+  const found = { ...sized, result: { ...sized.result, answer } };
+  const variantAt = (number: number) => {
+    const variant = options.variantAt(number);
+    return cell ? { ...variant, scenario: withPlan(variant.scenario, { cell }) } : variant;
+  };
   return sizing.isFollowUp
     ? found
-    : withFactsChecked(found, options, (number) => nameOf(sizing.axis, number));
+    : withFactsChecked(found, { ...options, variantAt }, (number) => nameOf(sizing.axis, number));
 }
 
 const nameOf = ({ parameter, describe }: Axis, number: number): string =>

@@ -85,7 +85,7 @@ export function createBench(question: Question, { shown, reasons: own }: Nominal
         isClearMiss: before.every((each) => each <= 1) && reasons.some(isFarMiss),
         isHarmless: own.some(isFailure)
           ? kept.some(isFailure) || strains.some(stillFails)
-          : added.length === 0 && strains.every(stillPasses),
+          : added.length === 0 && strains.every(stillPasses) && trial.evaluator.rejection === undefined,
       };
     },
   };
