@@ -278,13 +278,17 @@ function metricFinding(result: ComparisonResult, row: ComparedRow | undefined): 
   const a = brief(row.a, row.unit);
   const b = brief(row.b, row.unit);
   if (row.ciLow === null || row.ciHigh === null)
-    return `The ${what} is ${a} in A and ${b} in B, with too few runs to determine whether they differ`;
+    return `The ${what} is ${a} in A and ${b} in B, ${undecidedText(row)}`;
   const interval = signedRange(row.ciLow, row.ciHigh, row.unit);
   const difference = `${signed(row.difference, row.unit)} (95 % interval ${interval})`;
   if (row.verdict === 'lower' || row.verdict === 'higher')
     return `${subjectB(result)} has the ${row.verdict} ${what}: ${b} versus ${a}, a difference of ${difference}${exceptionText(result)}`;
   return `No significant difference in the ${what}: ${a} in A, ${b} in B, a difference of ${difference}`;
 }
+
+/** Why a difference has no interval. */
+export const undecidedText = ({ a_isRough, b_isRough }: ComparedRow): string =>
+  `with too ${a_isRough || b_isRough ? 'short' : 'few'} runs to determine whether they differ`;
 
 function lowerBoundFinding(result: ComparisonResult, row: ComparedRow, what: string): string {
   const a = sideText(row, 'a');

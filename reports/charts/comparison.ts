@@ -14,6 +14,7 @@ import {
   sideOf,
   signed,
   signedRange,
+  undecidedText,
 } from './comparison-text.js';
 import { frame, notDrawn, stacked } from './frame.js';
 import { boundOn, cellOf, measuredText } from './sweep-values.js';
@@ -123,7 +124,7 @@ function headline(result: ComparisonResult, row: ComparedRow): string {
     return `B ${row.verdict === 'lower' ? 'lowers' : 'raises'} the ${what} from ${from} to ${to}`;
   if (hasLowerBound(row)) return `The ${what} is ${from} in A and ${to} in B`;
   return row.ciLow === null
-    ? `The ${what} is ${from} in A and ${to} in B, with too few runs to determine whether they differ`
+    ? `The ${what} is ${from} in A and ${to} in B, ${undecidedText(row)}`
     : `No significant difference in the ${what}: ${from} in A, ${to} in B`;
 }
 

@@ -1,7 +1,7 @@
 /** `size`, `limit`, `compare` and the advice with a measured service time, against the Erlang C formula. */
 import { describe, expect, test } from 'vitest';
 import { remedyText } from '../../../../reports/advice-text.js';
-import { comparisonFinding, mainRow } from '../../../../reports/charts/comparison-text.js';
+import { comparisonFinding, mainRow, roughValuesText } from '../../../../reports/charts/comparison-text.js';
 import { limitFinding } from '../../../../reports/charts/limit-text.js';
 import { sizingFinding } from '../../../../reports/charts/sizing.js';
 import { comparisonOverview } from '../../../../reports/pages/comparison-page.js';
@@ -241,7 +241,6 @@ expect: [ p99(users) < 600ms ]`).load(),
   const result = (await compareScenarios([await sideOf(3), await sideOf(2)], { runs: 5 }, runnerOf()))!;
   expect(result.rows.filter(({ of }) => of === 'api CPU limit')).toMatchObject([{ verdict: 'higher' }]);
   expect(JSON.stringify(comparisonOverview(result).numbers).match(/CPU limit was reached/g)).toHaveLength(1);
-  expect(comparisonFinding(result)).toMatch(
-    /^The runs are too short to compare .* Leave out duration in the file$/,
-  );
+  expect(comparisonFinding(result)).toMatch(/too short runs to determine whether they differ$/);
+  expect(roughValuesText(result).advice).toBe('Leave out duration in the file');
 });

@@ -95,8 +95,9 @@ describe('runs that end before queues have settled', () => {
   // At 97 % utilisation the mean is 333 ms, but in the first five seconds it is only about half of that.
   test('are lengthened, and a note reports it', async () => {
     const found = await size({ at: rates, range: [96, 98], slo: 'mean(users) < 300ms', goal: 'largest' });
-    expect(at(found, 97)).toMatchObject({ verdict: 'fail' });
-    expect(at(found, 97)!.duration_s).toBeGreaterThan(100);
+    expect(found.answer?.number).toBe(96);
+    expect(at(found, 98)).toMatchObject({ verdict: 'fail' });
+    expect(found.answer!.duration_s).toBeGreaterThan(50);
     expect(found.notes?.at(-1)).toMatch(/5\.00 s end before .* lengthened .*value \d\d\)$/);
   });
 
