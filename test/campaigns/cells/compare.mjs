@@ -29,7 +29,7 @@ function foretell(...args) {
       if (!child.killed) resolve(JSON.parse(stdout));
     });
     child.stderr.on('data', (text) => {
-      const why = /simulating the full size, because ([^.]*)/.exec(text)?.[1];
+      const why = /simulating the full size, because (.*)\. A verdict/.exec(text)?.[1];
       if (why && args[0] === 'run' && child.kill('SIGKILL')) resolve({ why });
     });
   });
