@@ -11,10 +11,11 @@ import { runFrame } from './frame.js';
 import { group, type Row } from './marks.js';
 import { counted } from './text.js';
 import { FAILING, INK, LABEL_SIZE, OKABE_ITO, textWidth } from './theme.js';
-import { contentWidth } from './width.js';
+import { contentWidth, isForPhone } from './width.js';
 
-/** The share of the width that the lanes take at most. */
-const LANES_SHARE = 250 / 676;
+const LANES_WIDTH_MAX = 250;
+/** On a phone, the lanes are only as wide as the numbers of the steps need. */
+const PHONE_LANE_WIDTH = 28;
 const LANE_WIDTH_MAX = 56;
 const LINE = 15;
 const GAP = 9;
@@ -32,7 +33,7 @@ export const chainedOf = ({ detail: { failure, violated = [] } }: ReportData): F
 
 export function chainSpec(data: ReportData, { title, chain = [] }: Failure): Spec {
   const nodes = nodesIn(chain);
-  const lane = Math.min(LANE_WIDTH_MAX, (LANES_SHARE * contentWidth()) / nodes.length);
+  const lane = Math.min(isForPhone() ? PHONE_LANE_WIDTH : LANE_WIDTH_MAX, LANES_WIDTH_MAX / nodes.length);
   const xOf = (node: string) => (nodes.indexOf(node) + 0.5) * lane;
   const left = nodes.length * lane + GAP;
   // Names that are wider than a lane stand on several levels.

@@ -11,13 +11,15 @@ import { type Arrow, arrows, type Grid, medianLatency, nearest } from './space-t
 import { CHAIN_HOW_TO_READ, chainedOf, chainSpec } from './space-time-chain.js';
 import { diagram } from './space-time-layers.js';
 import { atMost, counted, number, seconds, shortNames } from './text.js';
-import { widthBeside } from './width.js';
+import { isForPhone, widthBeside } from './width.js';
 
 const MESSAGES_MAX = 160;
 const NODES_MAX = 14;
 const KINDS_MAX = 6;
 /** The length of the close-up, as a multiple of the median message latency. */
 const CLOSE_UP_FLIGHTS = 25;
+/** The labels of events need this many pixels, so on a phone the chart scrolls. */
+const PHONE_WIDTH = 590;
 
 type Window = NonNullable<ReportData['detail']['window']>;
 
@@ -59,7 +61,7 @@ function spec(data: ReportData): Spec {
   const spans = close === undefined ? [whole] : [whole, close];
   // Half a lane holds one or two lines of event labels, so that they stay below the labels of faults.
   const laneHeight = nodes.length > 6 ? 42 : 64;
-  const width = widthBeside(shortNames(nodes, 22)) - 8;
+  const width = Math.max(isForPhone() ? PHONE_WIDTH : 0, widthBeside(shortNames(nodes, 22)) - 8);
   const parts = spans.map((span) => part(window, { nodes, span, width, laneHeight }));
   const kinds = kindNames(parts.flatMap((it) => it.drawn));
   const panels = parts.map((it, i) =>

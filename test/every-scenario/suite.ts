@@ -94,8 +94,10 @@ const FEWER: Readonly<Record<string, Settings>> = {
   'services/frontend.yaml': rate('visitors', 80),
   'services/lost-leader.yaml': rate('shoppers', 80),
 };
-/** These pass in their measured period, so they need the whole verdict. The settings keep its continuation short. */
+/** These pass in the measured period of their first seed, so they need the whole verdict. The settings keep its continuation short. */
 const CONTINUED: Readonly<Record<string, Settings>> = {
+  'consensus/raft-lease-clock-drift.yaml': {},
+  'services/breaker-by-chance.yaml': {},
   'storage/burst-credits.yaml': { duration: '5s', maxEvents: '200000' },
 };
 /** The last points of these sweeps are overloaded on purpose, and nothing else fails there. */
